@@ -75,7 +75,7 @@ public final class Concord implements AutoCloseable {
         observers.on(new Event.Opened(settings.get(Settings.NODE_ID), taken));
     }
 
-    /// Opens a member, and closes its observers if that fails.
+    /// Opens a member. If that fails, only the given observers stay open.
     private static Concord open(
             Settings settings,
             List<Observer> more,
@@ -86,7 +86,16 @@ public final class Concord implements AutoCloseable {
         try {
             return new Concord(settings, observers, surroundings, directory, engineMaker);
         } catch (RuntimeException | Error e) {
-            observers.close();
+            observers.closeAllBut(more.size());
+            throw e;
+        }
+    }
+
+    private static Concord closingOnFailure(List<Observer> observers, Supplier<Concord> opening) {
+        try {
+            return opening.get();
+        } catch (RuntimeException | Error e) {
+            observers.reversed().forEach(Observer::close);
             throw e;
         }
     }
@@ -138,12 +147,27 @@ public final class Concord implements AutoCloseable {
     public static Concord open(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
         EngineProvider provider = durableEngine();
-        return open(
-                provider.complete(settings),
+        Supplier<Concord> attempt =
+                () ->
+                        open(
+                                provider.complete(settings),
+                                observers,
+                                surroundings,
+                                Optional.of(settings.get(Settings.DATA_DIR)),
+                                (all, machine, observer) ->
+                                        provider.open(all, machine, observer, surroundings));
+        return closingOnFailure(
                 observers,
-                surroundings,
-                Optional.of(settings.get(Settings.DATA_DIR)),
-                (all, machine, observer) -> provider.open(all, machine, observer, surroundings));
+                () -> {
+                    try {
+                        return attempt.get();
+                    } catch (ConcordException.OpenFailed refusal) {
+                        if (!provider.startAfresh(settings, refusal, surroundings)) {
+                            throw refusal;
+                        }
+                        return attempt.get();
+                    }
+                });
     }
 
     private static EngineProvider durableEngine() {
@@ -206,13 +230,20 @@ public final class Concord implements AutoCloseable {
     /// Opens an in-memory member with additional observers.
     public static Concord inMemory(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
-        return open(
-                settings,
+        return closingOnFailure(
                 observers,
-                surroundings,
-                Optional.empty(),
-                (all, machine, observer) ->
-                        new MemoryEngine(all, machine, observer::on, surroundings.wallClock()));
+                () ->
+                        open(
+                                settings,
+                                observers,
+                                surroundings,
+                                Optional.empty(),
+                                (all, machine, observer) ->
+                                        new MemoryEngine(
+                                                all,
+                                                machine,
+                                                observer::on,
+                                                surroundings.wallClock())));
     }
 
     /// The version of Concord, such as `0.1.0`.

@@ -17,6 +17,10 @@ import concord.raft.config.RaftSettings;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogProgress;
+import concord.raft.disk.Promises;
+import concord.raft.disk.SetAside;
 import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClockSync;
 import concord.raft.members.ClusterView;
@@ -31,31 +35,37 @@ import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
 import concord.raft.members.StalledLeader;
 import concord.raft.members.StateComparison;
+import concord.raft.members.Witness;
 import concord.raft.message.ClusterId;
+import concord.raft.message.Introduction;
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
 import concord.raft.net.GrpcTransport;
 import concord.raft.net.SerializingInterceptor;
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
+import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.Timing;
 import concord.raft.read.ReadBarrier;
+import concord.raft.recovery.OtherMembers;
 import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.server.Transport;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.util.LifeCycle;
 
 /// Runs Raft as a member of a networked cluster. It creates the parts, and passes events on to
 /// them.
@@ -71,7 +81,10 @@ final class ClusterMode implements RaftMode {
     final Followers followers = new Followers();
 
     private final EngineParts parts;
-    private final AppendReceiver receiver = new AppendReceiver();
+    private final AppendReceiver receiver =
+            new AppendReceiver(this::promisedIndex, this::contradicted);
+    private final Settings settings;
+    private final Witness witness;
     private final SerializingInterceptor serializing = new SerializingInterceptor();
     private final Links links;
     private final Discovery discovery;
@@ -87,9 +100,12 @@ final class ClusterMode implements RaftMode {
     private final ReentrantLock closing = new ReentrantLock();
     private boolean isClosed;
     private volatile long lastReplayed = Long.MAX_VALUE;
+    private volatile LogCheck.End endAtStart = LogCheck.End.NONE;
+    private final AtomicLong appliedConfiguration = new AtomicLong(-1);
 
     ClusterMode(Settings settings, EngineParts parts) throws IOException {
         this.parts = parts;
+        this.settings = settings;
         DataDirectory directory = parts.directory;
         Optional<ClusterId> known = directory.cluster();
         if (known.isPresent()) {
@@ -104,9 +120,10 @@ final class ClusterMode implements RaftMode {
                         this::clusterId,
                         tls == null ? null : GrpcUtil.buildSslContextForClient(tls),
                         Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
-        bootstrap = new Bootstrap(formation(settings, network), links, directory);
+        Peer self = network.self().in(parts.identity.directory());
+        bootstrap = new Bootstrap(formation(self, network), links, directory);
         participant = bootstrap.participant();
-        restore = new RestoreBootstrap(network.self(), directory, links);
+        restore = new RestoreBootstrap(self, directory, links);
         removal = new Removal(parts.node);
         if (known.isPresent()) {
             new GroupFiles(directory, known.get())
@@ -117,7 +134,14 @@ final class ClusterMode implements RaftMode {
         var service = new PeerService(new PeerRequestHandler(this, parts));
         var rpc =
                 new GrpcTransport.Parts(
-                        links, addresses, followers, receiver, serializing, this::dismissed);
+                        links,
+                        addresses,
+                        followers,
+                        receiver,
+                        serializing,
+                        this::introduceTo,
+                        this::objection,
+                        this::dismissed);
         Transport transport =
                 Transport.grpc(
                         settings, directory.raft(), service, rpc, parts.surroundings.wire(), tls);
@@ -130,8 +154,10 @@ final class ClusterMode implements RaftMode {
             throw e;
         }
 
-        view = new ClusterView(settings, network.self(), raft, links, addresses, Timing.SYSTEM);
-        health = new MemberHealth(view, followers, parts.common);
+        view = new ClusterView(settings, self, raft, links, addresses, Timing.SYSTEM);
+        witness =
+                new Witness(view, parts.identity, followers, this::end, participant::precedesJoin);
+        health = new MemberHealth(view, followers, witness, parts.common);
         clock = new ClockSync(view, health, parts.clock);
         var newcomers = new Newcomers(view, parts.common, parts::heldBytes);
         requests = new JoinRequests(view, health, newcomers);
@@ -146,9 +172,12 @@ final class ClusterMode implements RaftMode {
                         health::isWithoutLeader,
                         () -> removal.failure(view.name()));
 
-        var announcer = new AddressAnnouncer(view, health, network.addressSetting(), discovery);
+        var announcer =
+                new AddressAnnouncer(view, health, witness, network.addressSetting(), discovery);
         var requester = new JoinRequester(view, health, requests, discovery);
-        status = new ClusterStatus(parts, view, health, announcer, requester, new Decisions());
+        status =
+                new ClusterStatus(
+                        parts, view, health, witness, announcer, requester, new Decisions());
         router = new Router(raft::submit, parts.committer, links, status, parts.common);
         barrier =
                 new ReadBarrier(
@@ -161,12 +190,14 @@ final class ClusterMode implements RaftMode {
         start = new ClusterStart(status, barrier, clock);
     }
 
-    private static Formation formation(Settings settings, NetworkSettings network) {
+    private Formation formation(Peer self, NetworkSettings network) {
         boolean autopilot = settings.get(ClusterSettings.AUTOPILOT);
         return new Formation(
-                network.self(),
+                self,
                 settings.get(Settings.CLUSTER_NAME),
-                settings.get(ClusterSettings.JOIN_ONLY) ? Formation.NEVER : network.expected(),
+                settings.get(ClusterSettings.JOIN_ONLY) || SetAside.hasHappened(parts.directory)
+                        ? Formation.NEVER
+                        : network.expected(),
                 network.isStatic() && !autopilot,
                 autopilot);
     }
@@ -175,14 +206,66 @@ final class ClusterMode implements RaftMode {
         return view.id();
     }
 
-    @Override
-    public Optional<Path> segments() throws IOException {
-        return parts.directory.cluster().map(parts.directory::segments);
+    private byte[] introduceTo(String member) {
+        return witness.introduceTo(member).encoded();
+    }
+
+    private Optional<String> objection(String cluster, String from, byte[] introduction) {
+        return cluster.equals(view.id())
+                ? witness.objection(from, Introduction.read(introduction))
+                : Optional.of(parts.node + " is not in that cluster");
+    }
+
+    /// The index comes first: entries are replaced only after the term has risen.
+    private LogCheck.End end() {
+        long synced = parts.logMachine.progress().map(it -> it.synced().index()).orElse(-1L);
+        return new LogCheck.End(
+                Math.max(synced, endAtStart.index()), Math.max(raft.term(), endAtStart.term()));
+    }
+
+    private long promisedIndex() {
+        return parts.identity.index();
+    }
+
+    private void contradicted(long index) {
+        witness.lostByCluster(index);
     }
 
     @Override
-    public void start() throws IOException {
-        start.enter(discovery, bootstrap, restore, this::noteApplied);
+    public Optional<OpenLog> openLog() {
+        return parts.logMachine
+                .progress()
+                .filter(it ->
+                        start.hasEntered()
+                                && parts.logMachine.getLifeCycleState() == LifeCycle.State.RUNNING)
+                .map(it -> new OpenLog(ClusterId.parse(view.id()), it.synced()));
+    }
+
+    @Override
+    public Optional<Promises> promises() throws IOException {
+        return Optional.of(
+                        parts.logMachine
+                                .progress()
+                                .orElseThrow()
+                                .promises(appliedConfiguration.get()))
+                .filter(it -> it.index() >= 0 && !participant.precedesJoin(it.index()));
+    }
+
+    /// Others that have lost their files too need some seconds to notice.
+    @Override
+    public boolean awaitOthers(BooleanSupplier goesOn) {
+        return !Timing.SYSTEM.await(Duration.ofSeconds(5), () -> !goesOn.getAsBoolean())
+                && new OtherMembers(
+                                settings,
+                                parts.surroundings,
+                                view.others().stream().map(Peer::address).toList())
+                        .awaitMajority(it -> it.cluster().equals(view.id()), goesOn);
+    }
+
+    @Override
+    public void start(LogCheck.End end) throws IOException {
+        endAtStart = end;
+        start.enter(discovery, bootstrap, restore, end, this::noteApplied);
         lastReplayed = raft.lastLogIndex();
         elected(); // Ratis may have said so before its group was known here
     }
@@ -253,15 +336,11 @@ final class ClusterMode implements RaftMode {
     @Override
     public void membersChanged(RaftConfiguration configuration) {
         noteApplied(configuration);
-        try {
-            restore.membersChanged(configuration);
-        } catch (IOException e) {
-            parts.logMachine.notifyLogFailed(e, null);
-        }
+
         long index = configuration.getLogEntryIndex();
         boolean isNews = !isReplayed(index) && !participant.precedesJoin(index);
         status.decisions().applied(Membership.of(configuration), isNews);
-        if (parts.hasAutopilot && raft.configuration().isPresent()) {
+        if (raft.configuration().isPresent()) {
             view.forgetDeparted(configuration);
         }
         changed();
@@ -269,6 +348,7 @@ final class ClusterMode implements RaftMode {
 
     /// A rebuilt member must not take its predecessor's removal for its own.
     private void noteApplied(RaftConfiguration configuration) {
+        appliedConfiguration.accumulateAndGet(configuration.getLogEntryIndex(), Math::max);
         if (!participant.precedesJoin(configuration.getLogEntryIndex())) {
             removal.applied(configuration);
         }
@@ -290,6 +370,7 @@ final class ClusterMode implements RaftMode {
         }
         return status.announcer()
                 .duplicate()
+                .or(() -> witness.refusal(parts.directory))
                 .or(() ->
                         parts.hasAutopilot
                                 ? raft.failure()
@@ -402,6 +483,7 @@ final class ClusterMode implements RaftMode {
                 barrier.close();
                 links.disconnect();
                 raft.close();
+                parts.logMachine.progress().ifPresent(LogProgress::close);
                 links.close();
                 discovery.close();
             }

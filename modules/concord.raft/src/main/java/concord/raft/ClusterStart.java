@@ -8,10 +8,13 @@ import concord.raft.bootstrap.Waiting;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.LogCheck;
+import concord.raft.disk.OfflineGroup;
 import concord.raft.disk.PartialLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.members.ClockSync;
 import concord.raft.members.ClusterView;
+import concord.raft.members.StartInquiry;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Peer;
@@ -22,6 +25,7 @@ import concord.raft.server.Membership;
 import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -58,6 +62,8 @@ final class ClusterStart {
     private final ReadBarrier barrier;
     private final ClockSync clock;
     private final Waiting waiting;
+    private final StartInquiry inquiry;
+    private CompletableFuture<?> shown = CompletableFuture.completedFuture(null);
     private volatile boolean hasEntered;
     private volatile boolean canServe;
     private @Nullable CompletableFuture<Void> caughtUp;
@@ -71,6 +77,7 @@ final class ClusterStart {
         this.self = view.self();
         this.barrier = barrier;
         this.clock = clock;
+        this.inquiry = new StartInquiry(view, status.witness());
         this.waiting = new Waiting(parts.settings.get(ClusterSettings.OPEN_TIMEOUT));
     }
 
@@ -81,12 +88,14 @@ final class ClusterStart {
             Discovery discovery,
             Bootstrap bootstrap,
             RestoreBootstrap restore,
+            LogCheck.End end,
             Consumer<RaftConfiguration> applied)
             throws IOException {
         Optional<ClusterId> known = directory.cluster();
         ClusterId cluster;
+        parts.identity.beginRun(end.index());
         if (known.isPresent()) {
-            resume(known.get(), applied);
+            resume(known.get(), discovery, end, applied);
             cluster = restore.await(known.get(), discovery, waiting);
         } else {
             view.raft().start();
@@ -101,9 +110,15 @@ final class ClusterStart {
                         parts.observer::logSynced);
         hasEntered = true;
         view.identify(cluster);
+        shown = inquiry.showRun();
     }
 
-    private void resume(ClusterId known, Consumer<RaftConfiguration> applied) throws IOException {
+    private void resume(
+            ClusterId known,
+            Discovery discovery,
+            LogCheck.End end,
+            Consumer<RaftConfiguration> applied)
+            throws IOException {
         new PartialLog(
                         directory,
                         known,
@@ -113,12 +128,41 @@ final class ClusterStart {
         Optional<RaftConfiguration> stored = StoredMembership.members(directory.group(known));
         stored.ifPresent(applied);
         view.identify(known);
-        stored.map(Membership::of).ifPresent(status.announcer()::requireOnlyProcess);
+        if (stored.isPresent()) {
+            inquire(known, stored.get(), discovery, end);
+        }
         try {
             view.raft().start();
         } catch (CompletionException e) {
             throw StoredMembership.explain(directory.group(known), e);
         }
+    }
+
+    /// A sole voter has committed all that anybody has. The others may never have met it.
+    private void inquire(
+            ClusterId known, RaftConfiguration stored, Discovery discovery, LogCheck.End end)
+            throws IOException {
+        inquiry.ask(stored, discovery);
+        if (inquiry.committed() > end.index() && isSoleVoter(stored)) {
+            try (var group =
+                    OfflineGroup.open(
+                            directory.group(known),
+                            RatisConfiguration.entryMaxBytes(parts.settings))) {
+                if (group.configuration().filter(this::isSoleVoter).isPresent()) {
+                    status.witness()
+                            .refuse(
+                                    "it names this member as the only voter, but the cluster has committed later entries");
+                }
+            }
+        }
+        Optional<ConcordException.OpenFailed> refusal = status.witness().refusal(directory);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    private boolean isSoleVoter(RaftConfiguration members) {
+        return Membership.names(members.getAllPeers()).equals(List.of(self.id()));
     }
 
     private ClusterId form(Bootstrap bootstrap, Discovery discovery) throws IOException {
@@ -178,6 +222,7 @@ final class ClusterStart {
                 waiting.requireTime();
             }
         }
+        shown.join();
         end();
     }
 

@@ -9,6 +9,7 @@ import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterView;
 import concord.raft.members.JoinRequester;
 import concord.raft.members.MemberHealth;
+import concord.raft.members.Witness;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
 import java.util.List;
@@ -22,6 +23,7 @@ record ClusterStatus(
         EngineParts parts,
         ClusterView view,
         MemberHealth health,
+        Witness witness,
         AddressAnnouncer announcer,
         JoinRequester requester,
         Decisions decisions)
@@ -60,6 +62,11 @@ record ClusterStatus(
     @Override
     public List<ReadBarrier.Electorate> electorates() {
         return view.members().electorates();
+    }
+
+    @Override
+    public boolean recognises(String member, String run) {
+        return witness.recognises(member, run);
     }
 
     @Override

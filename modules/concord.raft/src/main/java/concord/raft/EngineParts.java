@@ -20,6 +20,8 @@ import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DiskGuard;
 import concord.raft.disk.DiskSpace;
+import concord.raft.disk.FileWatch;
+import concord.raft.disk.Identity;
 import concord.raft.disk.Snapshots;
 import concord.raft.health.Watchdog;
 import concord.raft.message.Capabilities;
@@ -40,6 +42,8 @@ final class EngineParts {
     final Observer observer;
     final Machine machine;
     final DataDirectory directory;
+    final Identity identity;
+    final FileWatch files;
     final LogClock clock;
     final CommonCapabilities common;
     final GroupCommitter committer;
@@ -73,6 +77,8 @@ final class EngineParts {
         this.observer = observer;
         this.machine = machine;
         this.directory = directory;
+        this.identity = Identity.open(directory);
+        this.files = new FileWatch(directory, identity);
         this.clock = new LogClock(surroundings);
         this.common = new CommonCapabilities(node, own, machine::reachedFormat);
         this.committer =

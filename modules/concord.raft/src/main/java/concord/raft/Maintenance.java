@@ -16,10 +16,11 @@ final class Maintenance implements Executor, AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger("concord.raft");
     private static final Duration INTERVAL = Duration.ofMillis(100);
-    private static final int TICKS_PER_PURGE = 10;
+    private static final int TICKS_PER_SECOND = 10;
 
     private final EngineParts parts;
     private final HeapGuard heap;
+    private final FileKeeper files;
     private final ScheduledExecutorService maintenance =
             Executors.newSingleThreadScheduledExecutor(EngineParts.daemon("concord-maintenance"));
 
@@ -29,9 +30,10 @@ final class Maintenance implements Executor, AutoCloseable {
 
     private int ticks;
 
-    Maintenance(EngineParts parts, HeapGuard heap) {
+    Maintenance(EngineParts parts, HeapGuard heap, FileKeeper files) {
         this.parts = parts;
         this.heap = heap;
+        this.files = files;
     }
 
     void start() {
@@ -54,8 +56,8 @@ final class Maintenance implements Executor, AutoCloseable {
                         .failure()
                         .ifPresent(cause ->
                                 parts.failStop.fail(String.valueOf(cause.getMessage()), cause));
-                parts.disk.check();
                 maintainLog();
+                parts.disk.check();
                 heap.check();
             }
         } catch (IOException | RuntimeException e) {
@@ -65,13 +67,14 @@ final class Maintenance implements Executor, AutoCloseable {
         }
     }
 
-    /// Retries compaction periodically: a segment may have been closed, or free space may have
+    /// Retries compaction once a second: a segment may have been closed, or free space may have
     /// shrunk.
-    private void maintainLog() throws IOException {
+    private void maintainLog() {
+        boolean isDue = ticks++ % TICKS_PER_SECOND == 0;
         parts.logMachine.recordCommit();
-        if (ticks++ % TICKS_PER_PURGE == 0) {
+        files.tick(isDue);
+        if (isDue) {
             parts.purgeLog();
-            parts.logMachine.recordSyncedIndex();
         }
     }
 

@@ -6,11 +6,13 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.spi.Event;
 import concord.raft.commit.LogEntry;
+import concord.raft.disk.RefusalMark;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.health.HealthReport;
 import concord.raft.health.Watchdog;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
+import concord.raft.message.Introduction;
 import concord.raft.message.Message;
 import concord.raft.message.MessageCodec;
 import concord.raft.message.Reply;
@@ -66,7 +68,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                                     + request.cluster()));
         }
         return switch (call) {
-            case HELLO -> done(handshake().encoded());
+            case HELLO -> done(handshake(request).encoded());
             case FORM -> done(MessageCodec.encode(receive(call, request)));
             case TERM -> term(request);
             case CLOCK -> clock();
@@ -91,7 +93,10 @@ final class PeerRequestHandler implements PeerService.Handler {
         };
     }
 
-    private Handshake handshake() {
+    private Handshake handshake(Request request) {
+        if (isOfThisCluster(request)) {
+            mode.status.witness().judge(request.from(), Introduction.read(request.content()));
+        }
         Watchdog watchdog = parts.watchdog;
         Optional<String> problem =
                 watchdog.problem()
@@ -103,13 +108,22 @@ final class PeerRequestHandler implements PeerService.Handler {
                         problem.orElse(""),
                         watchdog.isStalled(),
                         watchdog.latencyMillis(),
-                        mode.status.committedIndex());
+                        committed());
         Handshake plain = mode.view.id().isEmpty() ? mode.participant.handshake() : asMember();
-        Handshake own = plain.with(parts.common.own(), health);
+        Handshake own =
+                plain.with(
+                        parts.common.own(),
+                        health,
+                        mode.noLeaderReason().orElse(""),
+                        mode.status.witness().introduceTo(request.from()));
         return parts.hasAutopilot
-                ? own.withAutopilot(
-                        parts.settings.get(ClusterSettings.ZONE), mode.noLeaderReason().orElse(""))
+                ? own.withAutopilot(parts.settings.get(ClusterSettings.ZONE))
                 : own;
+    }
+
+    /// Ratis forgets its commit index at a restart.
+    private long committed() {
+        return Math.max(mode.status.committedIndex(), parts.identity.index());
     }
 
     private Handshake asMember() {
@@ -125,7 +139,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                 "",
                 members,
                 now.map(RaftConfiguration::getLogEntryIndex)
-                        .filter(index -> index <= mode.status.committedIndex())
+                        .filter(index -> index <= committed())
                         .orElse(Handshake.NOWHERE));
     }
 
@@ -143,8 +157,9 @@ final class PeerRequestHandler implements PeerService.Handler {
                     new IllegalStateException("this is " + node + ", not " + asked));
         }
         long term = mode.view.raft().term();
+        byte[] run = mode.status.witness().run().getBytes(StandardCharsets.US_ASCII);
         return term > 0
-                ? done(number(term))
+                ? done(ByteBuffer.allocate(Long.BYTES + run.length).putLong(term).put(run).array())
                 : CompletableFuture.failedFuture(
                         new IllegalStateException(node + " has no term yet"));
     }
@@ -244,15 +259,8 @@ final class PeerRequestHandler implements PeerService.Handler {
     }
 
     private void stopDiverged(long index) {
-        try {
-            parts.directory.markDiverged(); // first: the stop ends a server's process
-        } catch (IOException e) {
-            System.getLogger("concord.raft")
-                    .log(
-                            System.Logger.Level.ERROR,
-                            "Cannot mark the data as wrong. Do not restart this member with it.",
-                            e);
-        }
+        // First, since the stop ends a server's process.
+        new RefusalMark(parts.directory.root()).setOrLog("");
         String reason =
                 "the state of this member differs from that of the majority at index "
                         + index

@@ -21,14 +21,14 @@ import concord.raft.apply.WholeLogCopy;
 import concord.raft.commit.HeapGuard;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.LogCheck;
 import concord.raft.disk.LogProgress;
-import concord.raft.disk.TailRepair;
 import concord.raft.members.Seats;
 import concord.raft.members.SoloCluster;
 import concord.raft.message.Capabilities;
+import concord.raft.message.ClusterId;
 import concord.raft.server.RaftMember;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +58,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
 
     private final EngineParts parts;
     private final HeapGuard heap;
+    private final FileKeeper files;
     private final Maintenance maintenance;
     private volatile RaftMode mode;
     private volatile boolean started;
@@ -84,7 +85,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
                         : new ClusterMode(settings, parts);
         // Created last, because it stays registered with the JVM until it is closed.
         this.heap = new HeapGuard(parts.committer.budget());
-        this.maintenance = new Maintenance(parts, heap);
+        this.files = new FileKeeper(parts);
+        this.maintenance = new Maintenance(parts, heap, files);
     }
 
     private RaftMode mode() {
@@ -92,25 +94,16 @@ final class RaftEngine implements Engine, Seating, Surviving {
     }
 
     void start() throws IOException {
-        Optional<Path> segments = mode.segments();
-        if (segments.isPresent()) {
-            TailRepair.repair(segments.get(), parts.directory.repaired(), parts.observer);
-        }
-        try {
-            mode.start();
-
-        } catch (IOException | RuntimeException e) {
-            Optional<ConcordException.OpenFailed> damage =
-                    segments.isPresent() ? TailRepair.findDamage(segments.get()) : Optional.empty();
-            if (damage.isPresent()) {
-                throw damage.get();
-            }
-            throw e;
-        }
+        Optional<ClusterId> known = parts.directory.cluster();
+        mode.start(
+                known.isEmpty()
+                        ? LogCheck.End.NONE
+                        : new LogCheck(parts.directory, known.get())
+                                .require(parts.identity.promises(known.get()), parts.observer));
         maintenance.start();
         mode.awaitReady();
         replayWithoutLeader();
-        ConcordException.OpenFailed refused = parts.failStop.refusedStart();
+        ConcordException.OpenFailed refused = parts.failStop.endStart();
         if (refused != null) {
             throw refused;
         }
@@ -142,13 +135,20 @@ final class RaftEngine implements Engine, Seating, Surviving {
 
     @Override
     public <T> T betweenEntries(Supplier<T> read) {
-        return parts.logMachine.betweenEntries(read);
+        return parts.logMachine.betweenEntries(read, hasLostFiles());
+    }
+
+    @Override
+    public boolean hasLostFiles() {
+        return parts.failStop.hasLostFiles();
     }
 
     @Override
     public boolean copyWithWholeLog(Machine copy, long maxBytes) {
-        return new WholeLogCopy(parts.logMachine, parts.machine, new SkippedEntries(parts.settings))
-                .into(copy, maxBytes);
+        return !hasLostFiles()
+                && new WholeLogCopy(
+                                parts.logMachine, parts.machine, new SkippedEntries(parts.settings))
+                        .into(copy, maxBytes);
     }
 
     @Override
@@ -276,6 +276,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
         }
         parts.committer.disconnect();
         mode.close();
+        var end = new LogCheck.End(mode.lastLogIndex(), mode.term());
         mode = cluster;
         try {
             parts.snapshots.keep(NetworkSettings.keptLogBytes(networked));
@@ -285,7 +286,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
             if (why != null) { // after a failed sync, only a new start may read the log
                 throw new IOException(why);
             }
-            cluster.start();
+            cluster.start(end);
 
             return cluster;
         } catch (IOException | RuntimeException | Error e) {
@@ -339,9 +340,11 @@ final class RaftEngine implements Engine, Seating, Surviving {
 
     private void end(String why, boolean wasServing) {
         maintenance.close();
+        files.recordPromises();
         heap.close();
-        parts.failStop.stop(why);
+        parts.failStop.close(why);
         mode.close();
+        files.finish(wasServing);
         // Nothing is applied any more, so the state may be captured from here.
         parts.snapshots.finish(
                 wasServing ? parts.logMachine.lastWhole() : null,

@@ -18,14 +18,17 @@ import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.message.Capabilities;
 import concord.raft.peer.MemberList;
 import concord.raft.recovery.ClusterRecovery;
+import concord.raft.recovery.FreshStart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +98,21 @@ public final class RaftEngineProvider implements EngineProvider {
             }
             directory.close();
             throw openFailed("the data in " + directory.root() + " cannot be opened", e);
+        }
+    }
+
+    @Override
+    public boolean startAfresh(
+            Settings settings, ConcordException.OpenFailed refusal, Surroundings surroundings) {
+        if (!settings.get(ClusterSettings.AUTOPILOT) || !RepairAdvice.isRefusal(refusal)) {
+            return false;
+        }
+        try {
+            Settings fresh = OwnIdentity.complete(ClusterSecrets.read(settings), Optional.empty());
+            return FreshStart.prepare(fresh, refusal, surroundings);
+        } catch (IOException | ConcordException e) {
+            refusal.addSuppressed(e);
+            return false;
         }
     }
 

@@ -5,21 +5,33 @@ import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
+import concord.raft.disk.LogCheck;
+import concord.raft.disk.Promises;
+import concord.raft.disk.SyncedIndex;
+import concord.raft.message.ClusterId;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// The way Raft runs: standalone, or as a member of a networked cluster.
 interface RaftMode extends AutoCloseable {
 
-    /// The log directory, if this member already belongs to a cluster.
-    Optional<Path> segments() throws IOException;
-
     /// Starts Raft. Blocks until a cluster is formed or joined.
-    void start() throws IOException;
+    ///
+    /// @param end what the member's files hold
+    void start(LogCheck.End end) throws IOException;
+
+    /// The open log's cluster, and its record of syncs.
+    record OpenLog(ClusterId cluster, SyncedIndex synced) {}
+
+    /// Empty before the start, and while a snapshot takes the place of the files.
+    Optional<OpenLog> openLog();
+
+    /// What the member's files hold now; empty while it may yet discard them.
+    Optional<Promises> promises() throws IOException;
 
     CompletableFuture<Void> barrier(Consistency level);
 
@@ -74,6 +86,13 @@ interface RaftMode extends AutoCloseable {
 
     /// Runs periodic maintenance. Called by one thread.
     default void maintain() {}
+
+    /// Waits until the others have a majority without this member, which has closed.
+    ///
+    /// @return false if there are none, or `goesOn` has ended the wait
+    default boolean awaitOthers(BooleanSupplier goesOn) {
+        return false;
+    }
 
     /// The failure, if Ratis has stopped on its own.
     default Optional<Throwable> failure() {

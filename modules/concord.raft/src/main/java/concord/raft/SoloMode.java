@@ -12,8 +12,10 @@ import concord.core.spi.Event;
 import concord.raft.apply.LogMachine;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
+import concord.raft.disk.LogCheck;
 import concord.raft.disk.OfflineGroup;
 import concord.raft.disk.PartialLog;
+import concord.raft.disk.Promises;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
@@ -28,7 +30,6 @@ import concord.raft.server.Membership;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.solo.SoloWriter;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +69,11 @@ final class SoloMode implements RaftMode {
         this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
         String node = settings.get(Settings.NODE_ID);
         // The address is unused now, but other members may be added later.
-        this.self = new Peer(node, new Endpoint("127.0.0.1", settings.get(ClusterSettings.PORT)));
+        this.self =
+                new Peer(
+                        node,
+                        new Endpoint("127.0.0.1", settings.get(ClusterSettings.PORT)),
+                        parts.identity.directory());
         this.directory = directory;
         Optional<ClusterId> known = directory.cluster();
         this.isNew = known.isEmpty();
@@ -94,12 +99,17 @@ final class SoloMode implements RaftMode {
     }
 
     @Override
-    public Optional<Path> segments() {
-        return isNew ? Optional.empty() : Optional.of(directory.segments(id));
+    public Optional<OpenLog> openLog() {
+        return log().map(it -> new OpenLog(id, it.synced()));
     }
 
     @Override
-    public synchronized void start() throws IOException {
+    public Optional<Promises> promises() {
+        return log().map(it -> new Promises(it.term(), true, it.lastIndex(), -1));
+    }
+
+    @Override
+    public synchronized void start(LogCheck.End end) throws IOException {
         if (isNew) {
             directory.join(id);
             new GroupFiles(directory, id).prepare(List.of(self));
@@ -113,6 +123,7 @@ final class SoloMode implements RaftMode {
             group.read(this::replay);
             TermIndex applied = machine.lastWhole();
             if (applied != null) { // otherwise the engine has been stopped, with the reason
+                parts.identity.beginRun(end.index());
                 lead(
                         SoloLog.beginTerm(
                                 group,
@@ -159,11 +170,10 @@ final class SoloMode implements RaftMode {
 
     private RaftConfiguration requireAlone(Optional<RaftConfiguration> stored) {
         if (stored.isEmpty()) {
-            throw new ConcordException.OpenFailed(
+            throw RepairAdvice.refusal(
                     "the list of members is missing from "
                             + directory.segments(id)
-                            + ". Check that data.dir is complete. "
-                            + RepairAdvice.REBUILD);
+                            + ". Check that data.dir is complete. ");
         }
         requireNone(
                 Membership.names(Membership.everyone(stored.get())).stream()

@@ -46,6 +46,10 @@ public final class Durable {
         return new Durable(settings.toBuilder().set(setting, value).build());
     }
 
+    public Settings settings() {
+        return settings;
+    }
+
     public Concord open() {
         return Concord.open(settings, List.of(events::add));
     }

@@ -185,10 +185,10 @@ class FailStopTest {
     void aRaftThatEndsByItselfStopsTheMember() throws IOException {
         Durable member = new Durable(directory, owner);
         try (Concord concord = member.open()) {
-            for (Path segment : Durable.list(member.log())) {
-                Files.delete(segment);
+            for (int last = 1; last < 60; last++) {
+                Files.createFile(member.log().resolve("log_0-" + last));
             }
-            // More than a segment, so the worker dies on the next segment's file. A write in
+            // More than a segment, so the worker dies on the name that it is to get. A write in
             // progress fails; a later one is refused at once.
             RuntimeException failure =
                     assertThrows(

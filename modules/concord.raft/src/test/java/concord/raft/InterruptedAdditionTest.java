@@ -1,6 +1,7 @@
 package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import concord.core.Concord;
@@ -48,6 +49,42 @@ class InterruptedAdditionTest {
                 CodeInjectionForTesting.remove(APPEND);
             }
             addition.join();
+        }
+    }
+
+    @Test
+    void otherChangesGoOnWhileTheNewMemberCatchesUp(@TempDir Path directory) {
+        try (TestCluster cluster = TestCluster.of(3).start(directory);
+                Newcomer added = Newcomer.of(cluster, "n4", directory, Map.of())) {
+            Concord leader = cluster.awaitLeader();
+            String other =
+                    cluster.ids().stream()
+                            .filter(it -> !it.equals(leader.status().node()))
+                            .findFirst()
+                            .orElseThrow();
+            CompletableFuture<Boolean> called = new CompletableFuture<>();
+            CodeInjectionForTesting.put(
+                    APPEND,
+                    (to, _, _) -> {
+                        if (to.toString().equals("n4")) {
+                            called.complete(true);
+                            throw new IllegalStateException("the test loses this message");
+                        }
+                        return false;
+                    });
+            var addition =
+                    CompletableFuture.runAsync(
+                            () -> leader.cluster().add("n4", added.address()),
+                            Thread.ofPlatform()::start);
+            try {
+                called.join();
+                leader.cluster().remove(other);
+                assertFalse(addition.isDone());
+            } finally {
+                CodeInjectionForTesting.remove(APPEND);
+            }
+            addition.join();
+            assertEquals(3, leader.quorum().voters().size());
         }
     }
 

@@ -57,6 +57,7 @@ class InterruptedRemovalTest {
             cluster.awaitLeader();
             Durable.await(() -> ids(members).size() == 2);
 
+            cluster.network().heal();
             Path empty = directory.resolve("again");
             try (Newcomer again = Newcomer.of(cluster, goes, empty, Map.of())) {
                 Durable.await(() -> {

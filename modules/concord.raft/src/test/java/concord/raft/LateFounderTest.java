@@ -19,6 +19,7 @@ import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,19 +59,54 @@ class LateFounderTest {
     /// Its settings have none of their addresses, so it learns of the cluster only when they call.
     @Test
     void itJoinsAlthoughAllOthersHaveMoved() {
-        whileTheOthersServe(() -> {
-            try (Concord late = Concord.open(settings(2, founders, "20s"))) {
-                Durable.await(() -> late.status().ready());
-                Store store = late.store().reading(Consistency.STRONG);
-                assertEquals(Value.of(1), store.get("key").orElseThrow().value());
-            }
-        });
+        whileTheOthersServe(
+                moved,
+                () -> {
+                    try (Concord late = Concord.open(settings(2, founders, "20s"))) {
+                        Durable.await(() -> late.status().ready());
+                        Store store = late.store().reading(Consistency.STRONG);
+                        assertEquals(Value.of(1), store.get("key").orElseThrow().value());
+                    }
+                });
+    }
+
+    /// The proposer stopped before it had entered, so no cluster exists at the agreed addresses.
+    @Test
+    void allFormAClusterAfterAllHaveMoved() throws IOException {
+        Files.delete(directory.resolve("n1/cluster"));
+        Files.delete(directory.resolve("n2/cluster"));
+        List<Peer> elsewhere = List.of(peer("n1", 3), peer("n2", 4), peer("n3", 0));
+        var first = start(settings(0, elsewhere, "20s"));
+        var second = start(settings(1, elsewhere, "20s"));
+        try (Concord third = Concord.open(settings(2, elsewhere, "20s"));
+                Concord _ = first.join();
+                Concord _ = second.join()) {
+            assertTrue(third.store().put("key", Value.of(1)).revision() > 0);
+        }
+    }
+
+    /// Only the others' settings have its new address, and its own have none of theirs.
+    @Test
+    void itJoinsAlthoughItHasMovedToo() {
+        Peer there = peer("n3", 0);
+        whileTheOthersServe(
+                List.of(moved.get(0), moved.get(1), there),
+                () -> {
+                    try (Concord late =
+                            Concord.open(
+                                    settings(
+                                            2,
+                                            List.of(peer("n1", 2), founders.get(1), there),
+                                            "20s"))) {
+                        Durable.await(() -> late.status().ready());
+                    }
+                });
     }
 
     /// It would stay a voter of the cluster that the operator is about to give up.
     @Test
     void theCallOfARecoveryDoesNotMakeItJoin() {
-        whileTheOthersServe(() -> {});
+        whileTheOthersServe(moved, () -> {});
         var late = start(settings(2, founders, "10s"));
         Durable.await(() -> isListening(ports.get(2)));
         assertThrows(
@@ -80,9 +116,9 @@ class LateFounderTest {
         assertTrue(failure.toString().contains("Waiting for member n1"), failure::toString);
     }
 
-    private void whileTheOthersServe(Runnable action) {
-        var opening = start(settings(0, moved, "20s"));
-        try (Concord second = Concord.open(settings(1, moved, "20s"));
+    private void whileTheOthersServe(List<Peer> members, Runnable action) {
+        var opening = start(settings(0, members, "20s"));
+        try (Concord second = Concord.open(settings(1, members, "20s"));
                 Concord first = opening.join()) {
             Durable.await(() -> first.status().ready() && second.status().ready());
             first.store().put("key", Value.of(1));

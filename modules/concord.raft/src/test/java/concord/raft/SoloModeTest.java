@@ -225,7 +225,7 @@ class SoloModeTest {
 
         var refused = assertThrows(ConcordException.OpenFailed.class, member::open);
         assertTrue(
-                String.valueOf(refused.getMessage()).contains("entry 5 follows 1"),
+                String.valueOf(refused.getMessage()).contains("lacks the entries 2 to 4"),
                 refused::toString);
 
         Files.move(empty, member.log().resolve("log_inprogress_2"));

@@ -42,7 +42,8 @@ public final class Observers implements Observer {
     }
 
     /// Opens the observers of the linked modules in addition to the given ones. The log comes last,
-    /// because its lines show the term that another observer records.
+    /// because its lines show the term that another observer records. A failure leaves the given
+    /// ones open.
     public static Observers open(Settings settings, List<Observer> given) {
         List<Observer> all = new ArrayList<>(given);
         try {
@@ -51,7 +52,7 @@ public final class Observers implements Observer {
             all.add(new LogObserver(isOperated(settings) ? Level.INFO : Level.DEBUG));
             return new Observers(all);
         } catch (RuntimeException | Error e) {
-            all.forEach(Observer::close);
+            all.stream().skip(given.size()).forEach(Observer::close);
             throw e;
         }
     }
@@ -157,6 +158,11 @@ public final class Observers implements Observer {
 
     @Override
     public void close() {
-        all.reversed().forEach(Observer::close);
+        closeAllBut(0);
+    }
+
+    /// Closes all but the first few, which were given.
+    public void closeAllBut(int given) {
+        all.subList(given, all.size()).reversed().forEach(Observer::close);
     }
 }

@@ -9,6 +9,9 @@ public interface Surviving {
     /// Reads the machine while no entry is being applied.
     <T> T betweenEntries(Supplier<T> read);
 
+    /// Whether the member has stopped because its files are gone, so that only memory has its data.
+    boolean hasLostFiles();
+
     /// Gives an empty machine this member's state, and then the rest of its log, committed or not.
     ///
     /// @param maxBytes the memory that the copy may take

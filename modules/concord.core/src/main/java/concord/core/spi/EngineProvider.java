@@ -21,7 +21,7 @@ public interface EngineProvider {
     }
 
     /// Returns the settings with those that the engine chooses itself, such as the member's name.
-    /// Called once before [#open] or [#recover]. It changes nothing on disk.
+    /// Called before [#open] or [#recover]. It changes nothing on disk.
     ///
     /// @throws concord.core.ConcordException.OpenFailed if it cannot choose one
     default Settings complete(Settings settings) {
@@ -36,6 +36,16 @@ public interface EngineProvider {
     /// @param surroundings the clocks and the network
     /// @throws concord.core.ConcordException.OpenFailed if the engine cannot be opened
     Engine open(Settings settings, Machine machine, Observer observer, Surroundings surroundings);
+
+    /// Called when [#complete] or [#open] has failed. An engine that can do without the data
+    /// directory sets it aside, and both are then called once more.
+    ///
+    /// @param settings the member's settings, before [#complete]
+    /// @return whether it has done so
+    default boolean startAfresh(
+            Settings settings, ConcordException.OpenFailed refusal, Surroundings surroundings) {
+        return false;
+    }
 
     /// Writes the data directory of one member of a new cluster, and does not start it. Members
     /// that are created with the same state, `cluster.members` and `cluster.name` form one cluster.

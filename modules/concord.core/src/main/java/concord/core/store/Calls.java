@@ -91,11 +91,12 @@ public record Calls(
     private boolean lacksMajority(boolean hasWaited) {
         Engine.EngineStatus status = engine.status();
         boolean isOutnumbered = engine.quorum().filter(it -> it.tolerance() < 0).isPresent();
-        return engine instanceof Surviving
-                && status.role() != Role.STOPPED
-                && (status.leader().isEmpty()
-                        ? isOutnumbered || hasWaited
-                        : isOutnumbered && hasWaited);
+        if (!(engine instanceof Surviving survivor)) {
+            return false;
+        } else if (status.role() == Role.STOPPED) {
+            return survivor.hasLostFiles();
+        }
+        return status.leader().isEmpty() ? isOutnumbered || hasWaited : isOutnumbered && hasWaited;
     }
 
     /// Waits until the local state holds every acknowledged write, before another is proposed.

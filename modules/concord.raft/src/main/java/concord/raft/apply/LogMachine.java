@@ -175,9 +175,13 @@ public final class LogMachine extends BaseStateMachine
             if (at == null) {
                 throw new IOException("the snapshot file is missing");
             }
+            LogProgress known = progress;
+            if (known != null) {
+                known.recordSnapshot(at.getIndex());
+            }
             listener.onReplaced(at.getIndex());
             deleteReceived();
-            // Last, because Ratis forgets a snapshot that is installed before this returns.
+
             getLifeCycle().startAndTransition(() -> {});
             isLoading = false;
         } catch (IOException | RuntimeException e) {
@@ -243,39 +247,38 @@ public final class LogMachine extends BaseStateMachine
     }
 
     /// Reads the machine while no entry is being applied.
-    public <T> T betweenEntries(Supplier<T> read) {
+    ///
+    /// @param isWanted whether to do so even after the end, as long as the state is whole
+    public <T> T betweenEntries(Supplier<T> read, boolean isWanted) {
         synchronized (applyLock) {
-            if (ended) {
+            if (ended && (isPartial || !isWanted)) {
                 throw new ConcordException.Unavailable("this member has stopped; see its log");
             }
             return read.get();
         }
     }
 
-    /// Called by Ratis, which writes the next entries only after the result.
+    /// Called by Ratis before it queues a truncation of the log.
     @Override
     public CompletableFuture<Void> truncate(long index) {
-        return CompletableFuture.runAsync(
-                () -> progress().ifPresent(it -> it.recordTruncation(index)),
-                Thread.ofPlatform().daemon()::start);
+        try {
+            return progress().orElseThrow().beforeTruncation(index);
+        } catch (IOException e) {
+            notifyLogFailed(e, null);
+            throw new UncheckedIOException(e); // the next start would miss the entries
+        }
     }
 
-    /// Records how far the log is synced.
-    public void recordSyncedIndex() {
-        LogProgress known = progress;
-        if (known != null) {
-            known.recordSyncedIndex();
-        }
+    /// Called by Ratis before it syncs the log.
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        return progress().orElseThrow().afterSync(index);
     }
 
     @Override
     public void close() throws IOException {
         super.close();
         recordCommit();
-        LogProgress known = progress;
-        if (known != null) {
-            known.close();
-        }
     }
 
     /// On the leader: stamps the entry with log time. The state machine keeps time monotonic,

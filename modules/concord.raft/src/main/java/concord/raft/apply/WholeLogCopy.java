@@ -28,7 +28,8 @@ public record WholeLogCopy(LogMachine source, Machine machine, SkippedEntries sk
     public boolean into(Machine copy, long maxBytes) {
         Captured state =
                 source.betweenEntries(
-                        () -> new Captured(machine.capture(), source.getLastAppliedTermIndex()));
+                        () -> new Captured(machine.capture(), source.getLastAppliedTermIndex()),
+                        false);
         try (Image image = state.image) {
             RaftLog log = source.progress().orElseThrow().log();
             TermIndex last = log.getLastEntryTermIndex();

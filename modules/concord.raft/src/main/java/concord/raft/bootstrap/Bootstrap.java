@@ -42,7 +42,7 @@ public final class Bootstrap {
     private final Formation formation;
     private final Links links;
     private final Participant participant;
-    private final Map<Peer, Capabilities> reported = new HashMap<>();
+    private final Map<String, Capabilities> reported = new HashMap<>();
     private long steppedNanos = System.nanoTime();
 
     public Bootstrap(Formation formation, Links links, Participant.Disk disk) throws IOException {
@@ -61,7 +61,7 @@ public final class Bootstrap {
 
     /// The capabilities that another member last reported during formation.
     public Optional<Capabilities> reportedBy(Peer peer) {
-        return Optional.ofNullable(reported.get(peer));
+        return Optional.ofNullable(reported.get(peer.id()));
     }
 
     /// Blocks until this member has formed or joined a cluster.
@@ -94,7 +94,9 @@ public final class Bootstrap {
         Formation.State before = participant.state();
         ProbeResults others =
                 probe(discovery, before.agreed() == null ? before.abandoned() : before.agreed());
-        others.answers().forEach((at, other) -> reported.put(other.self(at), other.capabilities()));
+        others.answers().values().stream()
+                .filter(it -> it.name().equals(formation.name()))
+                .forEach(it -> reported.put(it.node(), it.capabilities()));
         if (!formation.isStatic()) {
             formation.stranger(others).ifPresent(it -> waiting.say(it + ": ignoring it."));
         }

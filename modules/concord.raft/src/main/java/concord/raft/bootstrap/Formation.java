@@ -48,13 +48,11 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
     /// What a member remembers.
     ///
     /// @param agreed the proposal on its disk
-    /// @param invitation from a leader of 0.1.0, which does not say [ClusterProposal#joinedAt]
     /// @param abandoned the last proposal that it gave up because its proposer had vanished
     /// @param hasSeenCluster whether a cluster has answered, so that it must never form another
     /// @param unheard the time since the proposer of `agreed` last answered
     record State(
             @Nullable ClusterProposal agreed,
-            @Nullable ClusterProposal invitation,
             @Nullable ClusterProposal abandoned,
             boolean hasSeenCluster,
             Duration unheard) {}
@@ -89,8 +87,7 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
         ProbeResults others = all.without(self.id());
         if (now.agreed != null) {
             return pursue(now.agreed, now.agreed.equals(before.agreed), now.unheard, others);
-        } else if (now.invitation != null) {
-            return locate(now.invitation, before.invitation != null, others);
+
         } else if (now.abandoned != null
                 && others.provesCluster(now.abandoned)
                 && isIn(now.abandoned)) {
@@ -112,7 +109,7 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
             }
         }
         return stranger(all)
-                .filter(it -> now.agreed == null && now.invitation == null)
+                .filter(it -> now.agreed == null)
                 .map(it -> it + ": correct cluster.members or cluster.name");
     }
 
@@ -172,11 +169,15 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                 && other.members().stream().anyMatch(it -> it.id().compareTo(self.id()) < 0);
     }
 
-    /// Whether a proposed member has vanished or moved.
+    /// Whether a proposed member has moved or has another directory, or has vanished for good.
     private boolean lacksFounder(ClusterProposal proposed, ProbeResults others) {
-        return autopilot
-                && others.silent().isEmpty()
-                && !proposed.members().stream().allMatch(it -> it.equals(self) || others.finds(it));
+        List<Peer> present = Stream.concat(Stream.of(self), peers(others)).toList();
+        boolean hasAskedAll = autopilot && others.silent().isEmpty();
+        return proposed.members().stream()
+                .filter(founder -> present.stream().noneMatch(founder::matches))
+                .anyMatch(founder ->
+                        hasAskedAll
+                                || present.stream().anyMatch(it -> it.id().equals(founder.id())));
     }
 
     /// Whether the proposer has since switched to another cluster.
@@ -229,7 +230,7 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
             String why =
                     hasSeenCluster
                             ? "has seen it, so it waits and forms no other. If the cluster is gone for good, restart this member."
-                            : "may only join it (cluster.join-only), so it waits. If it should have data, check data.dir.";
+                            : "may only join it (cluster.join-only, or files in data.dir/aside), so it waits. If it should have data, check data.dir.";
             return new Wait("No member of cluster " + name + " answers. This member " + why);
         }
         Map<String, Peer> fresh = new TreeMap<>(Map.of(self.id(), self));
@@ -283,23 +284,5 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                         "Waiting until every discovered address answers, since a member of cluster %s may be there: %s"
                                 .formatted(name, String.join("; ", others.silent())))
                 : then;
-    }
-
-    /// Takes the index that an invitation lacks from the members' handshakes.
-    private Action locate(ClusterProposal invited, boolean isCurrent, ProbeResults others) {
-        long at =
-                others.answers().values().stream()
-                        .filter(it ->
-                                it.cluster().equals(invited.cluster()) && !it.knows(self.id()))
-                        .mapToLong(Handshake::membersAt)
-                        .max()
-                        .orElse(Handshake.NOWHERE);
-        return isCurrent && at >= 0
-                ? new Enter(
-                        new ClusterProposal(
-                                invited.cluster(), invited.coordinator(), List.of(), at))
-                : new Wait(
-                        "Waiting for an answer from %s, which adds this member: check cluster.members."
-                                .formatted(invited.coordinator()));
     }
 }

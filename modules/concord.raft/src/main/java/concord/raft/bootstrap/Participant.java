@@ -38,7 +38,7 @@ public final class Participant {
 
     // See Formation.State.
     private @Nullable ClusterProposal agreed;
-    private @Nullable ClusterProposal invitation;
+
     private @Nullable ClusterProposal abandoned;
     private boolean hasSeenCluster;
     private Duration unheard = Duration.ZERO;
@@ -61,7 +61,7 @@ public final class Participant {
     }
 
     synchronized Formation.State state() {
-        return new Formation.State(agreed, invitation, abandoned, hasSeenCluster, unheard);
+        return new Formation.State(agreed, abandoned, hasSeenCluster, unheard);
     }
 
     /// This member's handshake while it is not in a cluster.
@@ -181,7 +181,7 @@ public final class Participant {
             throw refusal("may only join an existing cluster (cluster.join-only)");
         } else if (hasSeenCluster) {
             throw refusal("has seen another cluster");
-        } else if (!proposed.member(self.id()).map(self::equals).orElse(formation.autopilot())) {
+        } else if (!proposed.member(self.id()).map(self::matches).orElse(formation.autopilot())) {
             throw refusal("is reached at " + self.address() + ", not at the proposed address");
         } else if (agreed != null && !yields(agreed.coordinator(), proposed.coordinator())) {
             throw refusal("has agreed to the cluster proposed by " + agreed.coordinator());
@@ -219,11 +219,10 @@ public final class Participant {
             throw refusal("is in another cluster");
         } else if (agreed != null && !agreed.isAddedTo(invite.cluster())) {
             throw refusal("has agreed to form another cluster");
-        } else if (agreed == null && added.joinedAt() == ClusterProposal.UNKNOWN) {
-            invitation = added;
-        } else {
-            enter(Objects.requireNonNullElse(agreed, added));
+        } else if (added.joinedAt() == ClusterProposal.UNKNOWN) {
+            throw refusal("cannot join a leader of 0.1.0; upgrade the cluster first");
         }
+        enter(Objects.requireNonNullElse(agreed, added));
     }
 
     private ConcordException refusal(String why) {

@@ -4,7 +4,6 @@ import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
-import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,12 +89,6 @@ public record ProbeResults(Map<Endpoint, Handshake> answers, List<String> silent
             }
         });
         return List.copyOf(found.values());
-    }
-
-    /// Whether this member has replied at its address.
-    boolean finds(Peer peer) {
-        Handshake there = answers.get(peer.address());
-        return there != null && there.node().equals(peer.id());
     }
 
     /// Whether all addresses have replied, and no handshake matches.

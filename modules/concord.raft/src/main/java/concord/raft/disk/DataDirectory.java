@@ -26,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|
 /// | `lock`, `lock.owner` | see [ProcessLock] |
 /// | `format` | see [FormatFile] |
+/// | `identity` | see [Identity] |
 /// | `cluster` | the id of the member's cluster |
 /// | `formation` | the initial members, or the member that added this one; absent if it started standalone |
-/// | `diverged` | empty; the member's state has differed from the majority's |
+/// | `diverged` | see [RefusalMark] |
+/// | `aside/` | see [SetAside] |
 /// | `raft/` | Ratis' log, metadata and snapshots |
 /// | `restored/`, `reunion` | see [RestoredDirectory] |
 /// | `repaired/` | copies of log segments from before their torn tail was truncated |
@@ -41,8 +43,6 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     /// The key in the `format` file that names the cluster whose Raft group has files here.
     /// Releases that do not know the key preserve it.
     private static final String GROUP_NOTE = "group";
-
-    private static final String DIVERGED = "diverged";
 
     /// The name Ratis gives a group's directory.
     private static final Pattern GROUP =
@@ -70,10 +70,11 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         @Nullable ProcessLock lock = null;
         try {
             makeDirectory(root);
-            lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
+            lock = lock(root);
             check.run();
-            requireNotDiverged(root);
+            new RefusalMark(root).requireNone();
             DataDirectory directory = new DataDirectory(root, lock);
+            directory.requireFormatUnlessNew();
             RestoredDirectory.adopt(directory, node, cluster);
             new FormatFile(root).require(FORMAT, node, cluster);
             new GroupReplacement(directory).settle();
@@ -88,22 +89,21 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         }
     }
 
-    /// Keeps the directory from being opened again. An empty file also fits on a full disk.
-    public void markDiverged() throws IOException {
-        Files.write(root.resolve(DIVERGED), new byte[0]);
-        Sync.force(root);
+    static ProcessLock lock(Path root) throws IOException {
+        return ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
     }
 
-    private static void requireNotDiverged(Path root) {
-        if (Files.exists(root.resolve(DIVERGED))) {
-            throw new ConcordException.OpenFailed(
-                    "this member was stopped because its state differed from that of the majority,"
-                            + " so it must not serve again. "
-                            + RepairAdvice.REBUILD
-                            + ". Only if no other copy is left, delete "
-                            + root.resolve(DIVERGED)
-                            + " to use this data anyway");
+    /// A member's first file is `format`. Without it, an `identity` is that of a deleted member.
+    private void requireFormatUnlessNew() throws IOException {
+        if (isUsed(root)) {
+            return;
+        } else if (!groups().isEmpty()
+                || Stream.of("cluster", "formation", "restored")
+                        .map(root::resolve)
+                        .anyMatch(Files::exists)) {
+            throw RepairAdvice.damaged(root.resolve("format"), "it is missing");
         }
+        Files.deleteIfExists(root.resolve(Identity.FILE));
     }
 
     private static ConcordException inUse(Path root, Optional<Long> holder) {
@@ -184,6 +184,10 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
                             + groups
                             + "): restore the file 'cluster' from a backup of the directory");
         }
+        if (groups.isEmpty()
+                && new FormatFile(root).get(GROUP_NOTE).filter(it -> !it.isEmpty()).isPresent()) {
+            throw RepairAdvice.damaged(path, "it is missing, and so is the log");
+        }
         return groups.stream().findFirst();
     }
 
@@ -207,6 +211,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     /// Durably undoes [#join].
     void forgetCluster() throws IOException {
+        forgetGroup();
         Files.deleteIfExists(root.resolve("cluster"));
         Sync.force(root);
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The `format` file of a data directory. Its `name=value` lines hold the layout version, the
-/// member and cluster names, the largest `limits.value-max-bytes` ever used, and the cluster whose
-/// Raft group has files here. Unknown names are preserved.
+/// member and cluster names, the largest `limits.value-max-bytes` ever used, the id of the
+/// directory, and the cluster whose Raft group has files here. Unknown names are preserved.
 final class FormatFile {
 
     private final Path root;
@@ -95,6 +95,9 @@ final class FormatFile {
 
     private static Map<String, String> parse(String text) {
         Map<String, String> values = new TreeMap<>();
+        if ((!text.isEmpty() && !text.endsWith("\n")) || text.contains("\0")) {
+            throw new IllegalArgumentException("its last line is incomplete");
+        }
         for (String line : text.lines().toList()) {
             int equals = line.indexOf('=');
             if (equals > 0) {

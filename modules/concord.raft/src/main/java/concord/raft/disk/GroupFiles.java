@@ -23,9 +23,6 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 /// recorded file that is missing was lost.
 public final class GroupFiles {
 
-    /// The file in which Ratis stores its term and vote.
-    private static final String VOTE = "raft-meta";
-
     private static final Pattern SEGMENT = Pattern.compile("log_.*");
 
     private final DataDirectory directory;
@@ -89,9 +86,10 @@ public final class GroupFiles {
         if (!directory.hasHad(cluster) && !StoredMembership.hasBegun(group)) {
             return;
         }
-        if (!Files.exists(current.resolve(VOTE))) {
-            throw lost((Files.exists(current) ? current.resolve(VOTE) : group).toString());
+        if (!Files.exists(StoredVote.path(group))) {
+            throw lost((Files.exists(current) ? StoredVote.path(group) : group).toString());
         }
+        var unused = StoredVote.read(group);
         if (StoredMembership.hasApplied(group) && !hasEntries()) {
             if (!received.hasAny()) {
                 throw lost(current + File.separator + "log_*");
@@ -109,12 +107,11 @@ public final class GroupFiles {
     }
 
     private ConcordException.OpenFailed lost(String what) {
-        return new ConcordException.OpenFailed(
+        return RepairAdvice.refusal(
                 "the log of this member is missing: "
                         + what
                         + " no longer exists. A member must not vote without the entries it has"
                         + " acknowledged; nothing was changed. Check that the disk is mounted"
-                        + " and data.dir is complete. If the log is lost: "
-                        + RepairAdvice.REBUILD);
+                        + " and data.dir is complete. If the log is lost: ");
     }
 }

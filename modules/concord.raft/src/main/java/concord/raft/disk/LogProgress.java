@@ -2,11 +2,14 @@ package concord.raft.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.util.function.CheckedRunnable;
 
 /// Log state that Ratis loses on restart: which entries were committed, and how far the log is
 /// synced.
@@ -20,8 +23,8 @@ public final class LogProgress implements AutoCloseable {
     private final SyncedIndex synced;
     private final CommitNote committed;
 
-    /// Ratis' synced index may stand for replaced entries until this index is committed.
-    private long truncatedAt = RaftLog.INVALID_LOG_INDEX;
+    /// The truncations that wait for the log's thread. A sync before them is of replaced entries.
+    private int queuedTruncations;
 
     /// @param group the directory of the group, before it starts
     public LogProgress(RaftServer server, RaftGroupId id, Path group) throws IOException {
@@ -29,10 +32,7 @@ public final class LogProgress implements AutoCloseable {
         this.id = id;
         this.hadCommits = StoredMembership.hasApplied(group);
         this.committed = new CommitNote(group);
-        this.synced = new SyncedIndex(group);
-        if (Segments.in(group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME)).all().isEmpty()) {
-            synced.limit(RaftLog.INVALID_LOG_INDEX);
-        }
+        this.synced = new SyncedIndex(group, true);
     }
 
     public RaftLog log() throws IOException {
@@ -93,29 +93,78 @@ public final class LogProgress implements AutoCloseable {
         }
     }
 
-    /// Records how far the log is synced. Called periodically by one thread.
-    public synchronized void recordSyncedIndex() {
-        try {
-            if (log().getLastCommittedIndex() >= truncatedAt) {
-                synced.note(log().getFlushIndex());
-            }
-        } catch (IOException | IllegalStateException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the member is starting or closing", e);
+    /// The record of how far the log is synced.
+    public SyncedIndex synced() {
+        return synced;
+    }
+
+    /// What the files are known to hold.
+    ///
+    /// @param configuration the index of the newest configuration that was applied
+    public Promises promises(long configuration) throws IOException {
+        RaftStorageMetadata vote = log().loadMetadata();
+        long index = Math.min(log().getLastCommittedIndex(), synced.index());
+        return new Promises(
+                vote.getTerm(), !vote.getVotedFor().toString().isEmpty(), index, configuration);
+    }
+
+    /// Returns what Ratis waits for between a sync of the log and its acknowledgement.
+    public CompletableFuture<Void> afterSync(long index) {
+        return new OnLogThread(() -> recordSync(index));
+    }
+
+    private synchronized void recordSync(long index) throws IOException {
+        if (queuedTruncations == 0) {
+            synced.raise(index);
         }
+    }
+
+    /// Records that a durable snapshot has replaced the log.
+    public synchronized void recordSnapshot(long index) throws IOException {
+        synced.raise(index);
     }
 
     /// Records that the entries from an index on are about to be replaced by unsynced ones.
-    public synchronized void recordTruncation(long index) {
-        truncatedAt = index;
-        try {
-            synced.limit(index - 1);
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "cannot lower the synced index", e);
+    ///
+    /// @return what Ratis waits for once it has removed them
+    public synchronized CompletableFuture<Void> beforeTruncation(long index) throws IOException {
+        synced.lower(index - 1);
+        queuedTruncations++;
+        return new OnLogThread(this::recordTruncation);
+    }
+
+    private synchronized void recordTruncation() {
+        queuedTruncations--;
+    }
+
+    /// Work that runs when Ratis waits for it. Ratis has no other way to call a state machine on
+    /// the log's thread after a step.
+    private static final class OnLogThread extends CompletableFuture<Void> {
+        private final CheckedRunnable<IOException> work;
+
+        OnLogThread(CheckedRunnable<IOException> work) {
+            this.work = work;
+        }
+
+        @Override
+        public Void get() throws InterruptedException, ExecutionException {
+            try {
+                work.run();
+                complete(null);
+            } catch (IOException e) {
+                completeExceptionally(e);
+            }
+            return super.get();
         }
     }
 
+    /// Ratis must have closed the log, which it does after the state machine.
     @Override
-    public void close() throws IOException {
-        synced.close();
+    public void close() {
+        try {
+            synced.close();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot close the synced index", e);
+        }
     }
 }

@@ -107,7 +107,7 @@ public final class PartialLog {
     }
 
     private ConcordException.OpenFailed refusal() {
-        return new ConcordException.OpenFailed(
+        return RepairAdvice.refusal(
                 "data.dir "
                         + directory.root()
                         + " holds only the beginning of its cluster's log: "
@@ -116,6 +116,7 @@ public final class PartialLog {
                         + " Move data.dir aside, "
                         + RepairAdvice.REJOIN
                         + ". If all other members and all backups are lost,"
-                        + " delete the file 'formation' to continue with this incomplete data");
+                        + " delete the file 'formation' to continue with this incomplete data",
+                null);
     }
 }

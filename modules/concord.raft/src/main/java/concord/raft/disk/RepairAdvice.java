@@ -2,8 +2,9 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
-/// Instructions for rebuilding a member with lost or damaged data, for use in error messages.
+/// The refusals of a bad data directory, with the instructions for rebuilding its member.
 ///
 /// A cluster member must not simply restart under its old name with an empty directory or an older
 /// copy: the others rely on the entries that it has acknowledged.
@@ -17,19 +18,58 @@ public final class RepairAdvice {
             "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
                     + " cluster, remove this member (concord cluster remove), "
                     + REJOIN
-                    + ". The autopilot removes and adds it for you. It receives all data from the others."
+                    + ". It receives all data from the others. The autopilot does all that by"
+                    + " itself while they have a majority."
                     + " Start a standalone member, and restore a backup (concord backup restore)";
+
+    /// Part of a refusal that only an operator may end.
+    public static final String ONLY_COPY =
+            "this data.dir may hold the only copy of acknowledged writes";
+
+    /// The cause of every refusal that an empty directory ends.
+    private static final class BadDirectory extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        BadDirectory(@Nullable Throwable cause) {
+            super("data.dir cannot be trusted", cause, false, false);
+        }
+    }
 
     private RepairAdvice() {}
 
+    /// The refusal of a bad directory.
+    ///
+    /// @param finding what is wrong, ready to be followed by the instructions
+    public static ConcordException.OpenFailed refusal(String finding) {
+        return refusal(finding + REBUILD, null);
+    }
+
+    /// The refusal of a bad directory, with instructions of its own.
+    public static ConcordException.OpenFailed refusal(String message, @Nullable Throwable cause) {
+        return new ConcordException.OpenFailed(message, new BadDirectory(cause));
+    }
+
+    /// Whether a start has failed because of a bad directory, which the cluster can do without.
+    public static boolean isRefusal(Throwable failure) {
+        return failure.getCause() instanceof BadDirectory
+                && !String.valueOf(failure.getMessage()).contains(ONLY_COPY);
+    }
+
     /// The refusal to start with a damaged file.
     static ConcordException.OpenFailed damaged(Path file, String why) {
-        return new ConcordException.OpenFailed(
-                "the file "
-                        + file
-                        + " is damaged: "
-                        + why
-                        + ". Nothing was changed. Check the disk. If the file cannot be corrected: "
-                        + REBUILD);
+        return refusal(
+                "the file %s is damaged: %s. Nothing was changed. Check the disk. If the file cannot be corrected: "
+                        .formatted(file, why));
+    }
+
+    /// The refusal to start with a damaged segment.
+    static ConcordException.OpenFailed damagedLog(Path segment, long offset) {
+        return refusal(
+                "the log is damaged: "
+                        + segment
+                        + " at offset "
+                        + offset
+                        + " does not hold what was written there. Acknowledged writes may be"
+                        + " affected, so nothing was changed. Check the disk. ");
     }
 }

@@ -3,7 +3,9 @@ package concord.raft.disk;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.zip.CRC32C;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /// Parses a Ratis log segment to distinguish a torn write from disk corruption.
@@ -30,6 +32,8 @@ final class SegmentScan {
     private final int lastNonZero;
     private final long syncedIndex;
     private long lastIndex;
+    private long lastTerm;
+    private int validBytes;
 
     private SegmentScan(byte[] bytes, long startIndex, long syncedIndex) {
         this.bytes = bytes;
@@ -73,6 +77,19 @@ final class SegmentScan {
         return new SegmentScan(bytes, startIndex, syncedIndex).scan();
     }
 
+    /// How far a segment is intact.
+    ///
+    /// @param last its last intact entry; the index before its first if it has none
+    /// @param bytes the offset after that entry
+    record Extent(Finding finding, TermIndex last, long bytes) {}
+
+    /// Scans a segment, and finds the end of its entries.
+    static Extent measure(byte[] bytes, long startIndex, long syncedIndex) {
+        SegmentScan scan = new SegmentScan(bytes, startIndex, syncedIndex);
+        return new Extent(
+                scan.scan(), TermIndex.valueOf(scan.lastTerm, scan.lastIndex), scan.validBytes);
+    }
+
     /// Whether a segment is intact, and ends before an index.
     static boolean endsBefore(long index, byte[] bytes, long startIndex) {
         SegmentScan scan = new SegmentScan(bytes, startIndex, Long.MAX_VALUE);
@@ -90,6 +107,7 @@ final class SegmentScan {
         if (!Arrays.equals(bytes, 0, offset, HEADER, 0, offset)) {
             return new Finding.Damaged(0);
         }
+        validBytes = offset;
         while (offset <= lastNonZero) {
             int end = endOfValidEntry(offset, lastIndex + 1);
             if (end < 0) {
@@ -98,6 +116,8 @@ final class SegmentScan {
                         : new Finding.Torn(offset, lastNonZero + 1L - offset);
             }
             lastIndex++;
+            lastTerm = Objects.requireNonNull(frame(offset)).term();
+            validBytes = end;
             offset = end;
         }
         return new Finding.Whole();
@@ -207,6 +227,11 @@ final class SegmentScan {
         Frame(int bodyOffset, int crcOffset) {
             this.bodyOffset = bodyOffset;
             this.crcOffset = crcOffset;
+        }
+
+        long term() {
+            Varint term = bytes[bodyOffset] == TERM_TAG ? varint(bodyOffset + 1) : null;
+            return term == null ? 0 : term.value;
         }
 
         /// Whether the body begins like a log entry: a term, then an index in the range. Protobuf

@@ -85,7 +85,7 @@ record Segments(Path directory, List<Segment> all) {
     /// @throws ConcordException.OpenFailed if there is a gap
     void requireFrom(long index) {
         if (!all.isEmpty() && all.getFirst().first > index + 1) {
-            throw new ConcordException.OpenFailed(
+            throw RepairAdvice.refusal(
                     "the log in "
                             + directory
                             + " begins with entry "
@@ -95,8 +95,7 @@ record Segments(Path directory, List<Segment> all) {
                                     ? "there is no snapshot of the earlier entries"
                                     : "the newest snapshot ends at " + index)
                             + ". Nothing was changed. Check whether a snapshot file is missing."
-                            + " If it is lost: "
-                            + RepairAdvice.REBUILD);
+                            + " If it is lost: ");
         }
     }
 

@@ -126,7 +126,7 @@ public final class Snapshots {
             position = machine.restore(in);
             in.transferTo(OutputStream.nullOutputStream());
         } catch (ConcordException.Damaged e) {
-            throw new ConcordException.OpenFailed(
+            throw RepairAdvice.refusal(
                     "the snapshot "
                             + snapshot.path()
                             + " is damaged: "

@@ -31,14 +31,17 @@ public final class SoloLog implements Closeable {
     private final long term;
     private final long segmentBytes;
     private final ByteString client = ClientId.randomId().toByteString();
+    private final SyncedIndex synced;
     private SegmentWriter writer;
     private volatile long lastIndex;
     private boolean failed;
     private boolean closed;
 
-    private SoloLog(Path directory, long term, long lastIndex, long segmentBytes)
+    private SoloLog(
+            Path directory, SyncedIndex synced, long term, long lastIndex, long segmentBytes)
             throws IOException {
         this.directory = directory;
+        this.synced = synced;
         this.term = term;
         this.lastIndex = lastIndex;
         this.segmentBytes = segmentBytes;
@@ -67,8 +70,14 @@ public final class SoloLog implements Closeable {
         storage.getMetadataFile()
                 .persist(RaftStorageMetadata.valueOf(term, RaftPeerId.valueOf(node)));
         // With a sync for each entry, a hole before an intact entry is always damage.
-        SyncedIndex.forget(group.root());
-        SoloLog log = new SoloLog(directory, term, applied.getIndex(), segmentBytes);
+        SyncedIndex synced = new SyncedIndex(group.root(), false);
+        SoloLog log;
+        try {
+            log = new SoloLog(directory, synced, term, applied.getIndex(), segmentBytes);
+        } catch (IOException e) {
+            synced.close();
+            throw e;
+        }
         try {
             LogEntryProto first = LogProtoUtils.toLogEntryProto(members, term, log.lastIndex + 1);
             log.write(first);
@@ -99,6 +108,11 @@ public final class SoloLog implements Closeable {
 
     public long term() {
         return term;
+    }
+
+    /// The record of how far the log is synced.
+    public SyncedIndex synced() {
+        return synced;
     }
 
     /// The index of the last durable entry; thread-safe.
@@ -144,6 +158,7 @@ public final class SoloLog implements Closeable {
             writer = new SegmentWriter(directory, entry.getIndex());
         }
         writer.append(entry);
+        synced.raise(entry.getIndex());
         lastIndex = entry.getIndex();
         failed = false;
     }
@@ -159,7 +174,8 @@ public final class SoloLog implements Closeable {
     public synchronized void close() throws IOException {
         boolean isIntact = !failed && !closed;
         closed = true;
-        try (SegmentWriter last = writer) {
+        try (synced;
+                SegmentWriter last = writer) {
             if (isIntact) {
                 last.trim();
             }

@@ -50,6 +50,10 @@ public final class StoredMembership {
 
     private StoredMembership() {}
 
+    static Path path(Path group) {
+        return group.resolve(CURRENT).resolve(CONFIGURATION);
+    }
+
     /// Stores the initial members of a group that has not started, creating its files if needed. A
     /// stored vote is preserved. No server may have the group open.
     ///
@@ -119,7 +123,7 @@ public final class StoredMembership {
     ///
     /// @throws ConcordException.OpenFailed if the file is unreadable
     public static Optional<RaftConfiguration> members(Path group) {
-        Path file = group.resolve(CURRENT).resolve(CONFIGURATION);
+        Path file = path(group);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -141,7 +145,7 @@ public final class StoredMembership {
 
     /// The log entry of the configuration that a group has applied last.
     public static LogEntryProto entry(Path group) throws IOException {
-        try (InputStream in = Files.newInputStream(group.resolve(CURRENT).resolve(CONFIGURATION))) {
+        try (InputStream in = Files.newInputStream(path(group))) {
             return LogEntryProto.parseFrom(in);
         }
     }
@@ -154,9 +158,7 @@ public final class StoredMembership {
                         && Arrays.stream(assertion.getStackTrace())
                                 .anyMatch(it -> it.getMethodName().equals("addConfiguration"));
         return isContradicted
-                ? RepairAdvice.damaged(
-                        group.resolve(CURRENT).resolve(CONFIGURATION),
-                        "its members differ from those in the log")
+                ? RepairAdvice.damaged(path(group), "its members differ from those in the log")
                 : failure;
     }
 

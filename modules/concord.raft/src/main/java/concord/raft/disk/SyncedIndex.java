@@ -2,88 +2,122 @@ package concord.raft.disk;
 
 import concord.core.file.Sync;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// The index up to which the log is known to be synced, stored in the group's `synced` file.
+/// The index up to which the log is synced, stored in the group's `synced` file after each sync and
+/// before any acknowledgement. A log that ends earlier has lost entries.
 ///
 /// Ratis writes all pending entries and syncs once, so after a power loss a later entry may survive
-/// while an earlier one does not. Neither was acknowledged, but the log does not show that. Entries
-/// up to the recorded index may have been.
+/// while an earlier one does not. Neither was acknowledged, but only this index shows that.
 ///
-/// The file is periodically overwritten in place. A higher value needs no sync, since a stale one
-/// only claims less. It holds one long and its complement, within one sector.
-final class SyncedIndex implements AutoCloseable {
+/// The file is overwritten in place. A higher value needs no sync, since a stale one only claims
+/// less. It holds the index and a check value within one sector. No interrupt closes it.
+public final class SyncedIndex implements AutoCloseable {
 
-    /// The value when no index is recorded: the whole log may have been acknowledged.
+    static final String FILE = "synced";
+
+    /// The index of a log that may have been acknowledged in full, as 0.3.0 and earlier write it.
     static final long UNKNOWN = Long.MAX_VALUE;
 
-    private final FileChannel file;
-    private long noted;
+    private static final int BYTES = 2 * Long.BYTES;
 
+    /// The content of the file.
+    ///
+    /// @param index the last entry that is known to be synced, or -1
+    /// @param hasBatches whether later entries may have shared a sync
+    record Note(long index, boolean hasBatches) {
+        private static final Note NONE = new Note(-1, false);
+
+        /// The last entry in which a hole is damage, and no unfinished write.
+        long withoutHoles() {
+            return hasBatches ? index : UNKNOWN;
+        }
+
+        /// Without batches it differs in one bit, and 0.3.0 then reads [#UNKNOWN].
+        private long check() {
+            return hasBatches ? ~index : ~index ^ 1;
+        }
+    }
+
+    private final RandomAccessFile file;
+    private final boolean hasBatches;
+    private volatile long index;
+    private final AtomicInteger lowerings = new AtomicInteger();
+
+    /// Opens the file, and keeps its index.
+    ///
     /// @param group the directory of the group
-    SyncedIndex(Path group) throws IOException {
-        Path path = path(group);
-        boolean isNew = !Files.exists(path);
-        this.noted = read(group);
-        this.file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (isNew) {
-            write(UNKNOWN);
-            file.force(true);
-            Sync.force(group);
-        }
-    }
-
-    /// Durably resets the index to [#UNKNOWN].
-    static void forget(Path group) throws IOException {
-        Files.deleteIfExists(path(group));
-        new SyncedIndex(group).close();
-    }
-
-    private static Path path(Path group) {
-        return group.resolve("synced");
-    }
-
-    /// The last recorded index that reached the disk.
-    static long read(Path group) throws IOException {
-        Path path = path(group);
-        if (!Files.exists(path)) {
-            return UNKNOWN;
-        }
-        byte[] bytes = Files.readAllBytes(path);
-        if (bytes.length != 2 * Long.BYTES) {
-            return UNKNOWN;
-        }
-        ByteBuffer note = ByteBuffer.wrap(bytes);
-        long index = note.getLong();
-        return note.getLong() == ~index ? index : UNKNOWN;
-    }
-
-    /// @param index the last synced entry; may decrease when an old leader's entries are replaced
-    void note(long index) throws IOException {
-        if (index != noted) {
+    /// @param hasBatches whether several entries may share a sync from now on
+    SyncedIndex(Path group, boolean hasBatches) throws IOException {
+        this.index = read(group).index;
+        this.hasBatches = hasBatches;
+        this.file = new RandomAccessFile(group.resolve(FILE).toFile(), "rw");
+        try {
             write(index);
-            if (index < noted) {
-                file.force(false);
-            }
-            noted = index;
+            file.setLength(BYTES);
+            file.getFD().sync();
+            Sync.force(group);
+        } catch (IOException e) {
+            file.close();
+            throw e;
         }
     }
 
-    /// Claims no entry after this one.
-    void limit(long index) throws IOException {
-        note(Math.min(noted, index));
+    /// The note that has reached the disk.
+    static Note read(Path group) throws IOException {
+        Path path = group.resolve(FILE);
+        ByteBuffer bytes =
+                ByteBuffer.wrap(Files.exists(path) ? Files.readAllBytes(path) : new byte[0]);
+        if (bytes.remaining() != BYTES) {
+            return Note.NONE;
+        }
+        long index = bytes.getLong();
+        long check = bytes.getLong();
+        Note note = new Note(index, check == ~index);
+        return note.check() == check && index != UNKNOWN ? note : Note.NONE;
     }
 
-    private void write(long index) throws IOException {
-        file.write(ByteBuffer.allocate(2 * Long.BYTES).putLong(index).putLong(~index).flip(), 0);
+    /// The last entry that is known to be synced, or -1.
+    public long index() {
+        return index;
+    }
+
+    /// How often entries were about to be replaced.
+    int lowerings() {
+        return lowerings.get();
+    }
+
+    /// Records that an entry is synced, or is part of a durable snapshot.
+    synchronized void raise(long synced) throws IOException {
+        if (synced > index) {
+            write(synced);
+            index = synced; // afterwards, or a slow write would look like an older file
+        }
+    }
+
+    /// Durably claims no entry after this one.
+    synchronized void lower(long kept) throws IOException {
+        index = Math.min(index, kept);
+        lowerings.incrementAndGet();
+        write(index);
+        file.getFD().sync();
+    }
+
+    private void write(long last) throws IOException {
+        file.seek(0);
+        file.write(
+                ByteBuffer.allocate(BYTES)
+                        .putLong(last)
+                        .putLong(new Note(last, hasBatches).check())
+                        .array());
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         file.close();
     }
 }

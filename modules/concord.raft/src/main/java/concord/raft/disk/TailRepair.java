@@ -13,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Repairs the log after a crash, before Ratis reads it.
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
 /// For the open segment a sync is not enough. After a failed one, Linux keeps the pages in its
 /// cache and marks them clean, so they can be read but never reach the disk. The failing process
 /// cannot leave a note on that disk, so the segment is written again at every start.
-public final class TailRepair {
+final class TailRepair {
 
     /// Room for the file system's own records of a new file.
     private static final long SPARE_BYTES = 1 << 20;
@@ -39,11 +38,11 @@ public final class TailRepair {
     /// Rewrites the open segment, without a torn tail, and syncs all segments.
     ///
     /// @throws ConcordException.OpenFailed if the damage is not a torn tail
-    public static void repair(Path segments, Path copies, Observer observer) {
+    static void repair(Path segments, Path copies, Observer observer) {
         try {
             for (Segments.Segment segment : Segments.in(segments).all()) {
                 if (segment.isOpen()) {
-                    long synced = SyncedIndex.read(segments.resolveSibling("."));
+                    long synced = SyncedIndex.read(segments.resolveSibling(".")).withoutHoles();
                     repairSegment(segment, synced, copies, observer);
                 }
                 Sync.force(segment.path());
@@ -68,7 +67,7 @@ public final class TailRepair {
         byte[] content = Files.readAllBytes(segment);
         switch (SegmentScan.scan(content, open.first(), synced)) {
             case Finding.Whole() -> rewrite(segment, content);
-            case Finding.Damaged(long offset) -> throw damaged(segment, offset);
+            case Finding.Damaged(long offset) -> throw RepairAdvice.damagedLog(segment, offset);
             case Finding.Torn(long offset, long bytes) -> {
                 Path copy = copy(segment, copies);
                 assert open.isOpen() && Files.size(copy) == content.length
@@ -130,41 +129,5 @@ public final class TailRepair {
                 Files.delete(copy);
             }
         }
-    }
-
-    /// Finds the first damage in the closed segments, to explain why Ratis rejected the log.
-    public static Optional<ConcordException.OpenFailed> findDamage(Path segments) {
-        try {
-            for (Segments.Segment segment : Segments.in(segments).all()) {
-                if (!segment.isOpen()) {
-                    byte[] bytes = Files.readAllBytes(segment.path());
-                    switch (SegmentScan.scan(bytes, segment.first())) {
-                        case Finding.Whole() -> {}
-                        case Finding.Damaged(long offset) -> {
-                            return Optional.of(damaged(segment.path(), offset));
-                        }
-                        case Finding.Torn(long offset, var ignored) -> {
-                            return Optional.of(damaged(segment.path(), offset));
-                        }
-                    }
-                }
-            }
-        } catch (IOException e) {
-            return Optional.of(
-                    new ConcordException.OpenFailed(
-                            "the log in " + segments + " cannot be read", e));
-        }
-        return Optional.empty();
-    }
-
-    private static ConcordException.OpenFailed damaged(Path segment, long offset) {
-        return new ConcordException.OpenFailed(
-                "the log is damaged: "
-                        + segment
-                        + " at offset "
-                        + offset
-                        + " does not hold what was written there. Acknowledged writes may be"
-                        + " affected, so nothing was changed. Check the disk. "
-                        + RepairAdvice.REBUILD);
     }
 }

@@ -9,7 +9,7 @@ import concord.raft.message.Reply;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
-import concord.raft.server.Membership;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,10 +40,6 @@ public final class AddressAnnouncer {
     /// Longer than an ordinary election, which needs no search.
     private static final long SEARCH_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final String OLDER_LEADER =
-            "the leader runs an older version of Concord, which cannot change a"
-                    + " member's address: start this member at its old address until the others"
-                    + " are upgraded";
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
     private static final Duration OLD_ADDRESS_LIMIT = ANSWER_LIMIT.dividedBy(2);
 
@@ -59,6 +55,7 @@ public final class AddressAnnouncer {
     private final Peer self;
     private final String setting;
     private final MemberHealth health;
+    private final Witness witness;
     private final Discovery discovery;
     private final BackgroundTask announcing = new BackgroundTask();
     private volatile Result result = Result.FINE;
@@ -78,7 +75,12 @@ public final class AddressAnnouncer {
 
     /// @param setting the setting that determines this member's address
     public AddressAnnouncer(
-            ClusterView view, MemberHealth health, String setting, Discovery discovery) {
+            ClusterView view,
+            MemberHealth health,
+            Witness witness,
+            String setting,
+            Discovery discovery) {
+        this.witness = witness;
         this.view = view;
         this.health = health;
         this.self = view.self;
@@ -89,30 +91,14 @@ public final class AddressAnnouncer {
         this.lastSearch = lastTick;
     }
 
-    /// Looks for another process of this member, before this one takes part in Raft. A sole voter
-    /// has no leader that would tell it, and so asks all that it can discover.
-    ///
-    /// @throws ConcordException.OpenFailed if there is one
-    public void requireOnlyProcess(Membership stored) {
-        boolean isSole = Membership.names(stored.voters()).equals(List.of(self.id()));
-        Set<Endpoint> places = new LinkedHashSet<>(isSole ? discovery.endpoints() : Set.of());
-        stored.find(self.id()).flatMap(Peer::of).map(Peer::address).ifPresent(places::add);
-        places.remove(self.address());
-        ProbeResults.take(places, List.of(), view.links, ANSWER_LIMIT)
-                .answers()
-                .forEach((place, other) -> {
-                    if (view.isFrom(self.id(), other)) {
-                        throw alreadyRunning(place.toString());
-                    }
-                });
-    }
-
     /// The reason to stop, if the leader has found another process of this member.
     public Optional<Throwable> duplicate() {
-        return runningAt.isEmpty() ? Optional.empty() : Optional.of(alreadyRunning(runningAt));
+        return runningAt.isEmpty()
+                ? Optional.empty()
+                : Optional.of(alreadyRunning(self, runningAt));
     }
 
-    private ConcordException alreadyRunning(String address) {
+    static ConcordException alreadyRunning(Peer self, String address) {
         return new ConcordException.OpenFailed(
                 "member "
                         + self.id()
@@ -242,16 +228,11 @@ public final class AddressAnnouncer {
                 .orElse(Result.FINE);
     }
 
-    /// A follower of an older version neither verifies nor objects.
-    ///
     /// @return empty if there is no reply
     private Optional<Result> result(CompletableFuture<Reply> call) {
         try {
             if (!(call.join() instanceof Reply.AddressCheck check)) {
-                return Optional.of(
-                        call.join() instanceof Reply.Failed
-                                ? new Result(OLDER_LEADER, true)
-                                : Result.FINE);
+                return Optional.empty();
             }
             check.runningAt()
                     .filter(at -> check.leads())
@@ -275,7 +256,7 @@ public final class AddressAnnouncer {
     }
 
     /// Handles [Message.Move]. Blocks.
-    public Reply verify(Peer moved) {
+    public Reply verify(Peer moved) throws IOException {
         Handshake there;
         try {
             there = Handshake.ask(view.links, moved.address(), view.timeout).join();
@@ -284,16 +265,23 @@ public final class AddressAnnouncer {
                     self.id() + " cannot reach that address (" + PeerService.reason(e) + ")",
                     Optional.empty());
         }
-        if (!view.isFrom(moved.id(), there)) {
+        if (!there.node().equals(moved.id()) || !there.cluster().equals(view.id())) {
             return reply(
                     self.id() + " reaches member " + there.node() + " there", Optional.empty());
+        }
+        witness.judge(there);
+        if (!view.members().names().contains(moved.id()) || !view.isFrom(moved.id(), there)) {
+            // It has been removed, or has joined in entries that have not arrived here.
+            stranger = Optional.of(moved.address());
+            return reply("", Optional.empty());
         }
         Optional<Endpoint> twin = otherProcess(moved, there);
         if (twin.isEmpty()) {
             view.addresses.told(moved);
-            if (view.otherVoters().stream().noneMatch(it -> it.id().equals(moved.id()))) {
+            if (!view.isVoter(moved.id())) {
                 stranger = Optional.of(moved.address());
             }
+            witness.remember(there);
         }
         return reply(twin.map(at -> moved.id() + " is already running at " + at).orElse(""), twin);
     }

@@ -68,18 +68,28 @@ final class ClusterObserver {
         requests.expire(now);
         Membership membership = Membership.of(settled);
         List<String> names = Membership.names(membership.all());
-        Map<String, Endpoint> addresses = new HashMap<>();
-        names.forEach(id -> view.addresses.of(id).ifPresent(it -> addresses.put(id, it)));
+        Map<String, Peer> found = new HashMap<>();
+        names.forEach(id ->
+                view.addresses
+                        .of(id)
+                        .ifPresent(it -> found.put(id, new Peer(id, it, directory(id)))));
         return new Observation(
                 view.self.id(),
                 membership,
                 names.stream().filter(health::isReady).collect(Collectors.toSet()),
-                addresses,
+                found,
                 autopilot ? requests.applicants(membership) : atVacantSeats(membership),
                 autopilot && isUnanimous()
                         ? states(names, Membership.names(membership.voters()), now)
                         : List.of(),
                 Instant.now());
+    }
+
+    /// An earlier directory of that name may answer too, so only one that follows counts.
+    private String directory(String id) {
+        return id.equals(view.self.id())
+                ? view.self.directory()
+                : health.isReady(id) ? health.directory(id) : "";
     }
 
     /// Logs an obstacle once in each configuration.
@@ -101,7 +111,7 @@ final class ClusterObserver {
             try {
                 if (probe.isDone() && seatProbes.remove(seat, probe)) {
                     Planner.requireNew(probe.join().node(), membership);
-                    found.add(new Peer(probe.join().node(), address));
+                    found.add(new Peer(probe.join().node(), address, probe.join().directory()));
                 }
             } catch (CompletionException | ConcordException e) {
                 report(

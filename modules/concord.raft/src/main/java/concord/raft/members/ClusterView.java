@@ -52,7 +52,7 @@ public final class ClusterView {
         this.members = MemberView.of(self.id(), null, addresses);
     }
 
-    /// This member, at its advertised address.
+    /// This member, with its advertised address and its directory.
     public Peer self() {
         return self;
     }
@@ -116,7 +116,22 @@ public final class ClusterView {
 
     /// Whether a handshake is that of this cluster's member of some name.
     boolean isFrom(String member, Handshake other) {
-        return other.node().equals(member) && other.cluster().equals(id);
+        String directory = directoryOf(member);
+        return other.node().equals(member)
+                && other.cluster().equals(id)
+                && (directory.isEmpty()
+                        || other.directory().isEmpty()
+                        || directory.equals(other.directory()));
+    }
+
+    /// A member's directory in the newest configuration; empty if that has none.
+    String directoryOf(String member) {
+        return members().directories().getOrDefault(member, "");
+    }
+
+    /// Whether another member votes in either half of the newest configuration.
+    boolean isVoter(String member) {
+        return otherVoters().stream().anyMatch(it -> it.id().equals(member));
     }
 
     /// All other members, including joining and leaving ones.

@@ -57,7 +57,7 @@ public final class JoinRequests {
         if (isMember) {
             pending.remove(asker.id());
             return view.others().stream()
-                    .filter(it -> it.id().equals(asker.id()) && !it.equals(asker))
+                    .filter(it -> it.id().equals(asker.id()) && !it.matches(asker))
                     .findAny()
                     .map(it ->
                             new Verdict(
@@ -86,11 +86,10 @@ public final class JoinRequests {
             return new Verdict(Standing.REFUSED, lacking(manual));
         }
         try {
-            newcomers.verify(applicant);
+            note(newcomers.verify(applicant), false);
         } catch (ConcordException e) {
             return new Verdict(Standing.REFUSED, String.valueOf(e.getMessage()));
         }
-        note(applicant, false);
         return Verdict.of(Standing.IN);
     }
 

@@ -37,8 +37,6 @@ final class MajorityCheck {
         this.health = health;
     }
 
-    /// A new member counts as running, because the change begins only when it has caught up.
-    ///
     /// @return the followers that were not found running
     /// @throws ConcordException.Unavailable if either majority is missing, with the reasons
     Set<String> require(Collection<RaftPeer> before, Collection<RaftPeer> after) {
@@ -78,7 +76,7 @@ final class MajorityCheck {
                         peer.id(),
                         (ignored, last) ->
                                 last == null || last.isCompletedExceptionally()
-                                        ? view.links.term(peer, LIMIT)
+                                        ? health.term(peer, LIMIT)
                                         : last);
         return answer.state() == Future.State.SUCCESS
                 ? health.problem(peer.id())

@@ -66,6 +66,7 @@ public final class MemberHealth {
 
     private final ClusterView view;
     private final Followers followers;
+    private final Witness witness;
     private final CommonCapabilities common;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Misses> silent = new ConcurrentHashMap<>();
@@ -80,7 +81,9 @@ public final class MemberHealth {
     private long lastInquiry;
     private boolean everHadLeader;
 
-    public MemberHealth(ClusterView view, Followers followers, CommonCapabilities common) {
+    public MemberHealth(
+            ClusterView view, Followers followers, Witness witness, CommonCapabilities common) {
+        this.witness = witness;
         this.view = view;
         this.followers = followers;
         this.common = common;
@@ -187,7 +190,18 @@ public final class MemberHealth {
                 || last.session == 0
                 || last.session != view.links.session(peer.address())
                 || now - last.nanos > CALM_PROBE_INTERVAL_NANOS
-                || isWithoutLeader();
+                || isWithoutLeader()
+                || hasAdvanced(peer.id());
+    }
+
+    /// Voters follow each other's progress, so that they recognise a copy from the same run.
+    private boolean hasAdvanced(String id) {
+        Handshake last = handshakes.get(id);
+        return last != null
+                && !last.directory().isEmpty()
+                && last.introduction().sender().sighting().index() < view.raft.committedIndex()
+                && view.members().votes()
+                && view.isVoter(id);
     }
 
     /// Waits for the missing reports, so that the first write can already use the newest format.
@@ -205,9 +219,14 @@ public final class MemberHealth {
     private CompletableFuture<Boolean> hello(Peer peer, Duration timeout) {
         Instant sent = Instant.ofEpochMilli(System.currentTimeMillis());
         return view.links
-                .askQuickly(peer.address(), PeerCall.HELLO, new byte[0], timeout)
+                .askQuickly(
+                        peer.address(),
+                        PeerCall.HELLO,
+                        witness.introduceTo(peer.id()).encoded(),
+                        timeout)
                 .thenApply(Handshake::read)
                 .thenApply(told -> {
+                    witness.judge(told);
                     boolean isMember = view.isFrom(peer.id(), told);
                     // A majority can elect a leader before the last founder has entered the
                     // cluster.
@@ -216,6 +235,7 @@ public final class MemberHealth {
                         common.heard(told);
                     }
                     if (isMember) {
+                        witness.met(told);
                         handshakes.put(peer.id(), told);
                         reports.put(peer.id(), told.report(sent, Instant.now()));
                     }
@@ -263,6 +283,16 @@ public final class MemberHealth {
     /// Whether a member has reported that it can serve.
     public boolean canServe(String id) {
         return handshakes.containsKey(id) && report(id).canServe();
+    }
+
+    /// The directory that a member has last shown, or empty.
+    String directory(String id) {
+        return Optional.ofNullable(handshakes.get(id)).map(Handshake::directory).orElse("");
+    }
+
+    /// Asks a member for its term, as a strong read does.
+    CompletableFuture<Long> term(Peer member, Duration limit) {
+        return view.links.term(member, run -> witness.recognises(member.id(), run), limit);
     }
 
     /// The zone that a member has last reported, or empty.

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param byName the same
 /// @param voters the voters of each half of the configuration
 /// @param seats the seats of its new half
+/// @param directories by name, as far as they are recorded
 public record MemberView(
         @Nullable RaftConfiguration configuration,
         long moves,
@@ -31,14 +32,15 @@ public record MemberView(
         List<Peer> others,
         Map<String, Peer> byName,
         List<ReadBarrier.Electorate> voters,
-        List<Seat> seats) {
+        List<Seat> seats,
+        Map<String, String> directories) {
 
     public static MemberView of(
             String self, @Nullable RaftConfiguration configuration, Addresses addresses) {
         long moves = addresses.version();
         if (configuration == null) {
             return new MemberView(
-                    null, moves, List.of(), List.of(), Map.of(), List.of(), List.of());
+                    null, moves, List.of(), List.of(), Map.of(), List.of(), List.of(), Map.of());
         }
         List<String> names = Membership.names(Membership.everyone(configuration));
         List<Peer> others = others(self, names, addresses);
@@ -57,7 +59,9 @@ public record MemberView(
                                         others(self, half, addresses),
                                         half.contains(self)))
                         .toList(),
-                Membership.of(configuration).seats());
+                Membership.of(configuration).seats(),
+                Membership.everyone(configuration).stream()
+                        .collect(Collectors.toMap(Membership::name, Peer::directoryOf)));
     }
 
     private static List<Peer> others(String self, List<String> names, Addresses addresses) {

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -39,7 +40,8 @@ public final class MembershipController implements AutoCloseable {
     /// A member that reads only older commands knows neither learners nor seats.
     private static final int SEATS_FORMAT = 6;
 
-    private record Submitted(Message.Command command, CompletableFuture<Reply> reply) {}
+    private record Submitted(
+            Function<Observation, Planner.Step> command, CompletableFuture<Reply> reply) {}
 
     private final ClusterView view;
     private final MemberHealth health;
@@ -79,10 +81,21 @@ public final class MembershipController implements AutoCloseable {
 
     /// Has a command carried out, and waits for that.
     Reply execute(Message.Command command) {
-        if (command instanceof Message.Add add) { // here, a wrong address holds up no other change
-            newcomers.greet(
-                    Planner.newcomer(add, Membership.of(view.raft.configuration().orElseThrow())));
+        if (command instanceof Message.ChangeSeat) {
+            newcomers.common().requireRead(SEATS_FORMAT);
         }
+        return submit(seen -> planner.plan(seen, command));
+    }
+
+    /// Adds a voter, and waits for that. Other changes go on while it catches up.
+    Reply add(Message.Add add) {
+        OptionalLong term = term();
+        return new Addition(view, health, newcomers, this)
+                .run(add, () -> term.isPresent() && term().equals(term));
+    }
+
+    /// Has one step planned and taken in its turn, and waits for that.
+    Reply submit(Function<Observation, Planner.Step> command) {
         Submitted submitted = new Submitted(command, new CompletableFuture<>());
         long begun = view.timing.nanos();
         try {
@@ -139,16 +152,13 @@ public final class MembershipController implements AutoCloseable {
         }
     }
 
-    private Reply carryOut(Message.Command command, ClusterObserver observer) {
+    private Reply carryOut(Function<Observation, Planner.Step> command, ClusterObserver observer) {
         view.timing.await(SETTLE_LIMIT, () -> term().isEmpty() || view.raft.settled().isPresent());
         if (term().isEmpty()) {
             return new Reply.NotLeader();
         }
         RaftConfiguration settled = view.raft.settled().orElseThrow(MembershipReplies::inProgress);
-        Planner.Step step = planner.plan(observer.observe(settled), command);
-        if (command instanceof Message.ChangeSeat) {
-            newcomers.common().requireRead(SEATS_FORMAT);
-        }
+        Planner.Step step = command.apply(observer.observe(settled));
         try {
             apply(settled, step);
         } catch (ConcordException.Unavailable e) {
@@ -157,9 +167,7 @@ public final class MembershipController implements AutoCloseable {
             }
             return new Reply.NotLeader(); // a transfer has ended with another leader
         }
-        if (command instanceof Message.Add add && step instanceof Planner.Reconfigure change) {
-            return new Reply.Added(add.atOnce() && change.next().find(add.replaces()).isEmpty());
-        }
+
         return step instanceof Planner.Resign ? new Reply.NotLeader() : new Reply.Done();
     }
 
@@ -186,9 +194,8 @@ public final class MembershipController implements AutoCloseable {
     private void reconfigure(RaftConfiguration settled, Planner.Reconfigure change) {
         Membership before = Membership.of(settled);
         List<RaftPeer> voters = change.next().voters();
-        assert !voters.isEmpty()
-                        && voters.stream().filter(it -> !before.all().contains(it)).count() <= 1
-                : "a change adds at most one voter that was no learner (dissertation, §4.2.1)";
+        assert !voters.isEmpty() && before.all().containsAll(voters)
+                : "only a learner becomes a voter (dissertation, §4.2.1)";
         change.invited().ifPresent(it -> newcomers.invite(it, settled.getLogEntryIndex()));
         voters.stream()
                 .filter(before.learners()::contains)

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
-import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 
 /// Awaits the reply of Ratis or another member to a membership request, and translates failures
@@ -24,12 +23,7 @@ final class MembershipReplies {
             await(change, limit, "the membership change");
         } catch (ConcordException.Unavailable e) {
             Throwable cause = e.getCause();
-            if (cause instanceof ReconfigurationTimeoutException) {
-                throw new ConcordException.Unavailable(
-                        "the new member stopped answering before it had caught up; nothing was"
-                                + " changed",
-                        cause);
-            }
+
             throw cause instanceof NotLeaderException
                     ? new ConcordException.Unavailable(
                             "the leader stepped down during the membership change, which may still"

@@ -35,14 +35,22 @@ public record Newcomers(ClusterView view, CommonCapabilities common, LongSupplie
     }
 
     /// Checks that a member which asks to join is reachable, and fits into this cluster.
-    void verify(Peer peer) {
-        verify(peer, hello(peer.address()));
+    ///
+    /// @return the member with its directory
+    Peer verify(Peer peer) {
+        Handshake other = hello(peer.address());
+        verify(peer, other);
+        return peer.in(other.directory());
     }
 
     private void verify(Peer peer, Handshake other) {
         if (!other.node().equals(peer.id())) {
             throw new ConcordException.InvalidRequest(
                     peer.address() + " is member " + other.node() + ", not " + peer.id());
+        }
+        if (!peer.matches(other.directory())) {
+            throw new ConcordException.Unavailable(
+                    peer + " has got another data.dir meanwhile; nothing was changed");
         }
         if (other.isMember() && !other.cluster().equals(view.id())) {
             throw new ConcordException.Unavailable(
@@ -88,9 +96,14 @@ public record Newcomers(ClusterView view, CommonCapabilities common, LongSupplie
     }
 
     /// Waits until a new member listens.
-    void greet(Peer peer) {
+    ///
+    /// @return the member with its directory
+    Peer greet(Peer peer) {
         try {
-            view.timing.retry(GREETING_LIMIT, GREETING_PAUSE, () -> hello(peer.address()));
+            return peer.in(
+                    view.timing
+                            .retry(GREETING_LIMIT, GREETING_PAUSE, () -> hello(peer.address()))
+                            .directory());
         } catch (ConcordException.Unavailable e) {
             throw new ConcordException.Unavailable(
                     ("no member answers at %s, and nothing was changed; start %s with an empty data.dir"

@@ -1,7 +1,6 @@
 package concord.raft.members;
 
 import concord.raft.autopilot.AutopilotPlanner.MemberState;
-import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.server.Membership;
 import java.time.Instant;
@@ -13,14 +12,14 @@ import java.util.Set;
 ///
 /// @param membership the newest configuration, which is committed and not joint
 /// @param caughtUp the followers that could vote and acknowledge a write now
-/// @param addresses where the members have last been reached
+/// @param found where the members have last been reached, and with which directories
 /// @param applicants the instances that ask to join, or that answer at a vacant seat
 /// @param states the members as the autopilot sees them; empty unless all have it turned on
 record Observation(
         String leader,
         Membership membership,
         Set<String> caughtUp,
-        Map<String, Endpoint> addresses,
+        Map<String, Peer> found,
         List<Peer> applicants,
         List<MemberState> states,
         Instant time) {}

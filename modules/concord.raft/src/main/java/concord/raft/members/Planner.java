@@ -48,7 +48,6 @@ record Planner(boolean autopilot, int voters) {
     Step plan(Observation seen, Message.Command command) {
         Membership before = seen.membership();
         return switch (command) {
-            case Message.Add add -> add(seen, add);
             case Message.Remove(String id) ->
                     id.equals(seen.leader())
                             ? new Resign(without(id, before).voters())
@@ -76,11 +75,12 @@ record Planner(boolean autopilot, int voters) {
     /// The steps that are due without a command. Each starts from the observed configuration, so
     /// only one can be taken.
     List<Step> plan(Observation seen) {
-        Stream<Step> members =
-                autopilot
-                        ? steer(seen).stream()
-                        : seen.membership().seats().stream().flatMap(it -> fill(it, seen).stream());
-        return Stream.concat(readdress(seen).stream(), members).toList();
+        return Stream.of(
+                        update(seen).stream(),
+                        autopilot ? steer(seen).stream() : Stream.<Step>empty(),
+                        seen.membership().seats().stream().flatMap(it -> fill(it, seen).stream()))
+                .flatMap(it -> it)
+                .toList();
     }
 
     /// The member that a command adds.
@@ -89,46 +89,91 @@ record Planner(boolean autopilot, int voters) {
     static Peer newcomer(Message.Add add, Membership before) {
         Peer peer =
                 new Peer(add.id(), Endpoint.parse("the address of the new member", add.address()));
-        requireNew(add.id(), before);
+        if (!isAdmitted(peer, before)) {
+            requireNew(add.id(), before);
+        }
         requireRoom(before.voters(), add.replaces());
         return peer;
     }
 
-    private Step add(Observation seen, Message.Add add) {
+    /// An addition may be repeated after a change of leader.
+    private static boolean isAdmitted(Peer peer, Membership members) {
+        return members.awaitsVote(peer.id())
+                && members.find(peer.id()).flatMap(Peer::of).filter(peer::matches).isPresent();
+    }
+
+    /// The step that gives a new member a voter's seat.
+    static Step admit(Observation seen, Message.Add add, Peer peer) {
         Membership before = seen.membership();
-        Peer peer = newcomer(add, before);
+        newcomer(add, before);
         // A smaller cluster works only while all are up, so two changes lose nothing there.
         boolean atOnce = add.atOnce() && before.voters().size() >= 3;
         if (atOnce && add.replaces().equals(seen.leader())) {
             return new Resign(before.voters());
         }
-        Membership rest = atOnce ? without(add.replaces(), before) : before;
-        return new Reconfigure(rest.withVoter(peer.toRaftPeer()), Optional.of(peer), "");
+        Membership next = before;
+        if (!isAdmitted(peer, before)) {
+            requireNew(add.id(), before);
+            next = before.withLearner(peer.toRaftPeer()).with(new Seat(0, peer.id(), "", true));
+        }
+        if (atOnce) {
+            requireMember(add.replaces(), before.all());
+            next = next.with(next.metadata().replacing(add.replaces(), peer.id()));
+        }
+        return new Reconfigure(next, Optional.of(peer), "");
     }
 
-    private static Optional<Step> readdress(Observation seen) {
-        Membership next =
-                seen.membership()
-                        .map(peer -> {
-                            Endpoint now = seen.addresses().get(Membership.name(peer));
-                            return now == null
-                                    ? peer
-                                    : RaftPeer.newBuilder(peer).setAddress(now.toString()).build();
-                        });
-        return addresses(next).equals(addresses(seen.membership()))
+    /// The step that takes back [#admit].
+    static Step withdraw(Observation seen, String id) {
+        if (!seen.membership().awaitsVote(id)) {
+            throw MembershipReplies.inProgress();
+        }
+        return new Reconfigure(seen.membership().without(id));
+    }
+
+    /// Records new addresses, and the directories of members from 0.3.0 or from a restore. A
+    /// recorded directory never changes.
+    private static Optional<Step> update(Observation seen) {
+        Membership before = seen.membership();
+        Membership next = before.map(peer -> updated(peer, seen));
+        List<String> identified =
+                before.all().stream()
+                        .filter(it ->
+                                !Peer.directoryOf(it).equals(Peer.directoryOf(updated(it, seen))))
+                        .map(Membership::name)
+                        .sorted()
+                        .toList();
+        String news =
+                ((addresses(next).equals(addresses(before))
+                                        ? ""
+                                        : "Member addresses changed: " + addresses(next) + ". ")
+                                + (identified.isEmpty()
+                                        ? ""
+                                        : "Recorded the directory ids of "
+                                                + String.join(", ", identified)
+                                                + "."))
+                        .strip();
+        return news.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Reconfigure(
-                                next,
-                                Optional.empty(),
-                                "Member addresses changed: " + addresses(next) + "."));
+                : Optional.of(new Reconfigure(next, Optional.empty(), news));
+    }
+
+    private static RaftPeer updated(RaftPeer peer, Observation seen) {
+        Peer now = seen.found().get(Membership.name(peer));
+        String recorded = Peer.directoryOf(peer);
+        return now == null
+                ? peer
+                : RaftPeer.newBuilder(peer)
+                        .setAddress(now.address().toString())
+                        .setAdminAddress(recorded.isEmpty() ? now.directory() : recorded)
+                        .build();
     }
 
     private static List<String> addresses(Membership members) {
         return members.all().stream().map(peer -> peer.getId() + "@" + peer.getAddress()).toList();
     }
 
-    private static Optional<Step> fill(Seat seat, Observation seen) {
+    private Optional<Step> fill(Seat seat, Observation seen) {
         Membership before = seen.membership();
         for (Peer peer : seen.applicants()) {
             if (seat.isVacant() && peer.address().equals(Seats.address(seat))) {
@@ -142,17 +187,25 @@ record Planner(boolean autopilot, int voters) {
                                 "Member " + peer + " has joined as a learner."));
             }
         }
-        if (before.awaitsVote(seat.name())
-                && seen.caughtUp().contains(seat.name())
-                && before.voters().size() < Cluster.MAX_MEMBERS) {
-            Membership next = Seats.change(before, Seating.Change.PROMOTE, seat, seen.caughtUp());
-            return Optional.of(
-                    new Reconfigure(
-                            next,
-                            Optional.empty(),
-                            "Member " + seat.name() + " has caught up, and votes."));
+        return before.awaitsVote(seat.name()) && seen.caughtUp().contains(seat.name())
+                ? promote(seat, seen)
+                : Optional.empty();
+    }
+
+    private Optional<Step> promote(Seat seat, Observation seen) {
+        Membership before = seen.membership();
+        String replaced = before.metadata().predecessors().getOrDefault(seat.name(), "");
+        if (replaced.equals(seen.leader())) {
+            return Optional.of(new Resign(before.voters()));
         }
-        return Optional.empty();
+        Membership rest = before.find(replaced).isPresent() ? without(replaced, before) : before;
+        return rest.voters().size() < Cluster.MAX_MEMBERS
+                ? Optional.of(
+                        new Reconfigure(
+                                Seats.change(rest, Seating.Change.PROMOTE, seat, seen.caughtUp()),
+                                Optional.empty(),
+                                "Member " + seat.name() + " has caught up, and votes."))
+                : Optional.empty();
     }
 
     private Optional<Step> steer(Observation seen) {

@@ -61,7 +61,7 @@ public record RaftCluster(
         if (members().stream().noneMatch(member -> member.id().equals(id))) {
             throw new ConcordException.NotFound("there is no member " + id);
         }
-        // The leader only adds if it is of an earlier release, or has fewer than three members.
+        // The leader only adds if it has fewer than three members.
         if (!ask(new Message.Add(newId, address, id, true), LONG).equals(new Reply.Added(true))) {
             remove(id);
         }
@@ -124,6 +124,7 @@ public record RaftCluster(
         return switch (request) {
             case Message.ListMembers() -> list(view.raft.configuration().orElseThrow());
             case Message.CompareStates() -> new Reply.Compared(states.compare());
+            case Message.Add add -> controller.add(add);
             case Message.Command command -> controller.execute(command);
         };
     }

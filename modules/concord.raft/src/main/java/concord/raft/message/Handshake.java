@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 /// @param zone its `cluster.zone`, or empty
 /// @param problem why it has no leader; empty if it has one
 /// @param health whether it can serve
+/// @param introduction its directory, and what it knows of the caller
 public record Handshake(
         String node,
         String name,
@@ -44,7 +45,8 @@ public record Handshake(
         boolean autopilot,
         String zone,
         String problem,
-        HealthReport health) {
+        HealthReport health,
+        Introduction introduction) {
 
     /// Before every log entry.
     public static final long NOWHERE = -1;
@@ -75,18 +77,19 @@ public record Handshake(
                 false,
                 "",
                 "",
-                HealthReport.UNREPORTED);
+                HealthReport.UNREPORTED,
+                Introduction.NONE);
     }
 
-    /// A copy with the given capabilities and health.
-    public Handshake with(Capabilities told, HealthReport fit) {
+    /// A copy with what the running process adds.
+    public Handshake with(Capabilities told, HealthReport fit, String noLeader, Introduction own) {
         return new Handshake(
                 node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
-                zone, problem, fit);
+                zone, noLeader, fit, own);
     }
 
     /// The copy that a member with `cluster.autopilot` sends.
-    public Handshake withAutopilot(String ownZone, String noLeader) {
+    public Handshake withAutopilot(String ownZone) {
         return new Handshake(
                 node,
                 name,
@@ -99,8 +102,14 @@ public record Handshake(
                 time,
                 true,
                 ownZone,
-                noLeader,
-                health);
+                problem,
+                health,
+                introduction);
+    }
+
+    /// The id of its data directory; empty from a member of 0.3.0.
+    public String directory() {
+        return introduction.sender().directory();
     }
 
     /// Whether it belongs to a cluster.
@@ -124,7 +133,8 @@ public record Handshake(
         return members.stream()
                 .filter(peer -> peer.id().equals(node))
                 .findFirst()
-                .orElseGet(() -> new Peer(node, answered));
+                .orElseGet(() -> new Peer(node, answered))
+                .in(directory());
     }
 
     /// The sender's version and clock. It read its clock between the two local times, so only a
@@ -153,8 +163,9 @@ public record Handshake(
         health.writeTo(object.putObject("fitness"));
         version.ifPresent(it -> object.put("version", it));
         time.ifPresent(it -> object.put("timeMillis", it.toEpochMilli()));
+        object.put("problem", problem).set("introduction", introduction.json());
         if (autopilot) {
-            object.put("autopilot", true).put("problem", problem);
+            object.put("autopilot", true);
         }
         if (!zone.isEmpty()) {
             object.put("zone", zone);
@@ -185,6 +196,7 @@ public record Handshake(
                 object.path("autopilot").asBoolean(),
                 object.path("zone").asText(),
                 object.path("problem").asText(),
-                HealthReport.read(object.path("fitness")));
+                HealthReport.read(object.path("fitness")),
+                Introduction.read(object.path("introduction")));
     }
 }

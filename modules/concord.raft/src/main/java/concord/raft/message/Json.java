@@ -55,8 +55,15 @@ public final class Json {
     /// Puts a list of members into an object.
     public static void members(ObjectNode object, Collection<Peer> members) {
         ArrayNode array = object.putArray("members");
-        members.forEach(peer ->
-                array.addObject().put("id", peer.id()).put("address", peer.address().toString()));
+        for (Peer peer : members) {
+            ObjectNode member =
+                    array.addObject()
+                            .put("id", peer.id())
+                            .put("address", peer.address().toString());
+            if (!peer.directory().isEmpty()) {
+                member.put("directory", peer.directory());
+            }
+        }
     }
 
     /// The members that an object lists.
@@ -68,8 +75,8 @@ public final class Json {
                                 new Peer(
                                         node.path("id").asText(),
                                         Endpoint.parse(
-                                                "a list of members",
-                                                node.path("address").asText()))));
+                                                "a list of members", node.path("address").asText()),
+                                        node.path("directory").asText())));
         return members;
     }
 

@@ -50,14 +50,14 @@ public sealed interface Message {
     /// See [Cluster#compareStates].
     record CompareStates() implements ToLeader {}
 
-    /// An operator's change.
+    /// An operator's change that takes one step.
     sealed interface Command extends ToLeader {}
 
     /// Adds a voter.
     ///
     /// @param replaces the member that it replaces, or empty
     /// @param atOnce whether that one may be removed in the same change
-    record Add(String id, String address, String replaces, boolean atOnce) implements Command {}
+    record Add(String id, String address, String replaces, boolean atOnce) implements ToLeader {}
 
     /// See [Cluster#remove].
     record Remove(String id) implements Command {}

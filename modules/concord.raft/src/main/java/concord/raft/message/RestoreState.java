@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 
 /// What a restored member knows of the cluster that it forms. It is stored, and told to the other
 /// members.
@@ -15,8 +14,7 @@ import java.util.UUID;
 /// @param seed the hash of the file, the members and the token; empty if it was not restored
 /// @param cluster the id of the cluster that it has entered, or empty
 /// @param founders the members that were present when that id was chosen
-/// @param tickets by member, this one included, the random text that tells its directory from those
-///   of other restores
+/// @param tickets by member, this one included, the id of its directory
 public record RestoreState(
         String node,
         String seed,
@@ -24,9 +22,8 @@ public record RestoreState(
         Set<String> founders,
         Map<String, String> tickets) {
 
-    public static RestoreState of(String node, String seed) {
-        return new RestoreState(
-                node, seed, "", Set.of(), Map.of(node, UUID.randomUUID().toString()));
+    public static RestoreState of(String node, String seed, String directory) {
+        return new RestoreState(node, seed, "", Set.of(), Map.of(node, directory));
     }
 
     public boolean isWaiting() {

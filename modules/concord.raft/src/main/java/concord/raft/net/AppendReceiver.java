@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// notices, and acknowledges no entry that is not synced.
 public final class AppendReceiver implements ServerInterceptor {
 
-    /// The call id of a commit notice. A member of 0.1.0 answers it like a heartbeat.
+    /// The call id of a commit notice.
     static final long NOTICE = -1;
 
     /// The leader sends the entries again after its next heartbeat.
@@ -38,11 +40,23 @@ public final class AppendReceiver implements ServerInterceptor {
 
     private volatile long lastAppendNanos;
 
+    /// A term whose leader wrote the last entry of the log, and so replaces none.
+    private volatile long matchedTerm = -1;
+
     /// The newest append that had something to write. [SerializingInterceptor] orders the access.
     private Future<?> lastWrite = CompletableFuture.completedFuture(null);
 
+    private final LongSupplier committed;
+    private final LongConsumer contradicted;
+
     /// Serves nothing before [#serve].
-    public AppendReceiver() {}
+    ///
+    /// @param committed the last entry that this member has ever known to be committed
+    /// @param contradicted gets the index of such an entry that the leader lacks
+    public AppendReceiver(LongSupplier committed, LongConsumer contradicted) {
+        this.committed = committed;
+        this.contradicted = contradicted;
+    }
 
     void serve(RaftServer ratis) {
         server = ratis;
@@ -70,6 +84,12 @@ public final class AppendReceiver implements ServerInterceptor {
                 && now.getInfo().isFollower()
                 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppendNanos)
                         < now.properties().minRpcTimeoutMs() * 3L / 4;
+    }
+
+    /// Whether the next append of the leader will not wait. One that replaces entries syncs first.
+    public boolean isQuick() {
+        RaftServer.Division now = division;
+        return now != null && isFollowing() && matchedTerm == now.getInfo().getCurrentTerm();
     }
 
     @Override
@@ -107,7 +127,15 @@ public final class AppendReceiver implements ServerInterceptor {
                                     ProtoUtils.toRaftGroupId(
                                             request.getServerRequest().getRaftGroupId()));
                 }
+                if (contradictsCommit(request)) {
+                    end(Status.UNAVAILABLE.withDescription("the leader lacks a committed entry"));
+                    return;
+                }
                 lastAppendNanos = System.nanoTime();
+                if (matchedTerm < request.getLeaderTerm()) {
+                    TermIndex last = log().getLastEntryTermIndex();
+                    matchedTerm = last == null ? -1 : last.getTerm();
+                }
                 boolean isResent = isResent(request);
                 if (isResent && !lastWrite.isDone()) {
                     end(NOT_SYNCED);
@@ -134,6 +162,42 @@ public final class AppendReceiver implements ServerInterceptor {
             } else if (!isEnded && reply.getServerReply().getCallId() != NOTICE) {
                 call.sendMessage(reply);
             }
+        }
+
+        /// Only a majority with a wrong disk elects such a leader (Raft paper, §5.4.3). Ratis would
+        /// replace the entry, which may be the last copy of a write.
+        private boolean contradictsCommit(AppendEntriesRequestProto request) {
+            long known = committed.getAsLong();
+            boolean differs =
+                    request.hasPreviousLog()
+                            && differs(
+                                    request,
+                                    request.getPreviousLog().getTerm(),
+                                    request.getPreviousLog().getIndex(),
+                                    known);
+            for (int i = 0; i < request.getEntriesCount() && !differs; i++) {
+                differs =
+                        differs(
+                                request,
+                                request.getEntries(i).getTerm(),
+                                request.getEntries(i).getIndex(),
+                                known);
+            }
+            return differs;
+        }
+
+        private boolean differs(
+                AppendEntriesRequestProto request, long term, long index, long known) {
+            TermIndex own = index <= known ? log().getTermIndex(index) : null;
+            boolean differs =
+                    own != null
+                            && own.getTerm() != term
+                            && request.getLeaderTerm()
+                                    >= Objects.requireNonNull(division).getInfo().getCurrentTerm();
+            if (differs) {
+                contradicted.accept(index);
+            }
+            return differs;
         }
 
         /// Ratis acknowledges such entries at once, even if they are still queued for the disk. Its

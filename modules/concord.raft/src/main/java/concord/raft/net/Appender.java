@@ -1,6 +1,5 @@
 package concord.raft.net;
 
-import concord.raft.peer.Addresses;
 import concord.raft.peer.Connection;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -48,9 +47,10 @@ final class Appender extends LogAppenderBase {
     /// Longer than the members of a cluster need to stop one after another.
     private static final long WARN_AFTER_MILLIS = 5_000;
 
+    private final GrpcTransport.Parts parts;
     private final Links links;
     private final NetworkLoop loop;
-    private final Addresses addresses;
+
     private final BlockingQueue<Runnable> slowWork = new LinkedBlockingQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
     private final AtomicLong awaited = new AtomicLong(-1);
@@ -60,6 +60,11 @@ final class Appender extends LogAppenderBase {
 
     /// The first index of the log that is newer than this appender.
     private final long begunAt;
+
+    private final long term;
+
+    /// The last entry that the follower has said that it has synced.
+    private volatile long acknowledged = -1;
 
     // Confined to the loop.
     private final InFlightAppends inFlight = new InFlightAppends();
@@ -91,14 +96,14 @@ final class Appender extends LogAppenderBase {
             RaftServer.Division server,
             LeaderState state,
             FollowerInfo follower,
-            Links links,
-            Addresses addresses) {
+            GrpcTransport.Parts parts) {
         super(server, state, follower);
-        this.links = links;
+        this.parts = parts;
+        this.links = parts.links();
         this.loop = links.loop();
-        this.addresses = addresses;
+
         this.begunAt = server.getRaftLog().getNextIndex();
-        this.isProbing = state.isFollowerBootstrapping(follower);
+        this.term = server.getInfo().getCurrentTerm();
     }
 
     /// Runs until Ratis interrupts it, when this member loses leadership or the follower is gone.
@@ -147,6 +152,10 @@ final class Appender extends LogAppenderBase {
                 && getFollower().getLastRpcResponseTime().elapsedTimeMs() < timeout.toMillis();
     }
 
+    Followers.Acknowledged acknowledged() {
+        return new Followers.Acknowledged(term, acknowledged);
+    }
+
     /// Whether the follower has been told to take part in elections.
     boolean isActive() {
         return isActive;
@@ -175,10 +184,8 @@ final class Appender extends LogAppenderBase {
         }
     }
 
-    /// A new voter is not in the configuration either, until it has caught up.
     private boolean isLearner() {
-        return getServer().getRaftConf().getPeer(getFollowerId()) == null
-                && !getLeaderState().isFollowerBootstrapping(getFollower());
+        return getServer().getRaftConf().getPeer(getFollowerId()) == null;
     }
 
     private void advanceLearner() throws IOException {
@@ -199,9 +206,7 @@ final class Appender extends LogAppenderBase {
                 return;
             }
             TermIndex previous = getPrevious(next);
-            if (previous == null
-                    || !OpenSegment.has(getRaftLog(), next)
-                    || getLeaderState().isFollowerBootstrapping(getFollower())) {
+            if (previous == null || !OpenSegment.has(getRaftLog(), next)) {
                 Endpoint to = address();
                 isCatchingUp = true;
                 slowWork.add(() -> catchUp(next, last, to));
@@ -220,7 +225,7 @@ final class Appender extends LogAppenderBase {
                 Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next, last);
                 then = () -> sendUnlessRewound(excerpt);
             } else {
-                SnapshotSender.send(this, snapshot, links, to);
+                SnapshotSender.send(this, snapshot, links, to, parts.headers(getFollowerId()));
                 then = () -> installed(snapshot);
             }
         } catch (InterruptedException e) {
@@ -332,7 +337,7 @@ final class Appender extends LogAppenderBase {
     /// A connection that loses all messages looks healthy until TCP gives up, minutes later.
     private void checkConnections(long now) {
         Endpoint to = address();
-        if (!addresses.of(getFollowerId().toString()).orElse(to).equals(to)) {
+        if (!parts.addresses().of(getFollowerId().toString()).orElse(to).equals(to)) {
             disconnect();
             resend("it has moved");
         } else if (inFlight.isOverdue(now)) {
@@ -399,6 +404,9 @@ final class Appender extends LogAppenderBase {
         switch (reply.getResult()) {
             case SUCCESS -> {
                 inFlight.acknowledge(reply.getMatchIndex());
+                if (reply.getMatchIndex() > acknowledged) {
+                    acknowledged = reply.getMatchIndex();
+                }
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.getMatchIndex(), reply.getFollowerCommit());
                 if (follower.updateMatchIndex(match) && !isLearner()) {
@@ -447,12 +455,15 @@ final class Appender extends LogAppenderBase {
     private Connection.Stream<AppendEntriesRequestProto> open(
             Connection connection, Consumer<Status> ended) {
         return connection.open(
-                RaftServerProtocolServiceGrpc.getAppendEntriesMethod(), this::replied, ended);
+                RaftServerProtocolServiceGrpc.getAppendEntriesMethod(),
+                parts.headers(getFollowerId()),
+                this::replied,
+                ended);
     }
 
     private Endpoint address() {
         if (address == null) {
-            address = addresses.require(getFollowerId().toString());
+            address = parts.addresses().require(getFollowerId().toString());
         }
         return address;
     }

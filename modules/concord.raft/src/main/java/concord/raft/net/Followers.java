@@ -25,6 +25,20 @@ public final class Followers {
         }
     }
 
+    /// The last entry that a follower has acknowledged to this member, in the term of its latest
+    /// leadership.
+    ///
+    /// @param index -1 if there is none
+    public record Acknowledged(long term, long index) {}
+
+    /// What a follower has acknowledged.
+    public Acknowledged acknowledged(String id) {
+        Appender appender = appenders.get(id);
+        return appender == null || appender.hasEnded()
+                ? new Acknowledged(0, -1)
+                : appender.acknowledged();
+    }
+
     /// Whether a follower has acknowledged any entry to this leader.
     public boolean hasEntries(String id) {
         Appender appender = appenders.get(id);

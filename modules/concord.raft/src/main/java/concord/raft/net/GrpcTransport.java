@@ -2,16 +2,20 @@ package concord.raft.net;
 
 import concord.raft.peer.Addresses;
 import concord.raft.peer.Links;
+import concord.raft.peer.RecipientInterceptor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.util.ExitUtils;
 
 /// Ratis' gRPC server, with Concord's [Appender] and connections.
@@ -26,6 +30,8 @@ public final class GrpcTransport implements RpcType {
     /// @param followers tracks them while this member leads
     /// @param receiver takes in appends while it follows
     /// @param serializing orders the requests that it receives
+    /// @param introductions what this member says when it calls another, by name
+    /// @param check checks what the others say
     /// @param dismissed called when a leader says that this member was removed; returns whether
     ///   Raft is to shut down
     public record Parts(
@@ -34,7 +40,15 @@ public final class GrpcTransport implements RpcType {
             Followers followers,
             AppendReceiver receiver,
             SerializingInterceptor serializing,
-            BooleanSupplier dismissed) {}
+            Function<String, byte[]> introductions,
+            RecipientInterceptor.Check check,
+            BooleanSupplier dismissed) {
+
+        /// The headers of a call to a member.
+        Metadata headers(RaftPeerId to) {
+            return RecipientInterceptor.headers(introductions.apply(to.toString()));
+        }
+    }
 
     // Ratis exits the process when it cannot listen, and also when any application thread dies. A
     // library must do neither.
@@ -81,7 +95,7 @@ public final class GrpcTransport implements RpcType {
         @Override
         public LogAppender newLogAppender(
                 RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            Appender appender = new Appender(server, state, follower, parts.links, parts.addresses);
+            Appender appender = new Appender(server, state, follower, parts);
             parts.followers.add(appender);
             return appender;
         }

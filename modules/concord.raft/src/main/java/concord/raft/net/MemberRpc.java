@@ -1,8 +1,6 @@
 package concord.raft.net;
 
-import concord.raft.peer.Addresses;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -10,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BooleanSupplier;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -27,28 +24,24 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
-/// Ratis' gRPC server, with Concord's [Links] in place of its clients. Those would keep a member's
-/// first address for ever, and open two more connections to each.
+/// Ratis' gRPC server, with Concord's connections in place of its clients. Those would keep a
+/// member's first address for ever, and open two more connections to each.
 final class MemberRpc implements GrpcServices {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
     private final GrpcServices server;
-    private final Links links;
-    private final Addresses addresses;
-    private final BooleanSupplier dismissed;
+    private final GrpcTransport.Parts parts;
 
     MemberRpc(GrpcServices server, GrpcTransport.Parts parts) {
         this.server = server;
-        this.links = parts.links();
-        this.addresses = parts.addresses();
-        this.dismissed = parts.dismissed();
+        this.parts = parts;
     }
 
     /// Called for every configuration in the log, including repeated ones.
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        peers.forEach(each -> Peer.of(each).ifPresent(addresses::configured));
+        peers.forEach(each -> Peer.of(each).ifPresent(parts.addresses()::configured));
     }
 
     /// A leader tells a candidate that it does not know to shut down.
@@ -59,7 +52,7 @@ final class MemberRpc implements GrpcServices {
                         RaftServerProtocolServiceGrpc.getRequestVoteMethod(),
                         request.getServerRequest(),
                         request);
-        return reply.getShouldShutdown() && !dismissed.getAsBoolean()
+        return reply.getShouldShutdown() && !parts.dismissed().getAsBoolean()
                 ? reply.toBuilder().setShouldShutdown(false).build()
                 : reply;
     }
@@ -83,9 +76,13 @@ final class MemberRpc implements GrpcServices {
 
     private <I, O> O call(MethodDescriptor<I, O> method, RaftRpcRequestProto head, I request)
             throws IOException {
-        Endpoint to = addresses.require(head.getReplyId().toStringUtf8());
+        RaftPeerId member = RaftPeerId.valueOf(head.getReplyId());
+        Endpoint to = parts.addresses().require(member.toString());
         try {
-            return links.control(to).call(method, request, CALL_LIMIT).get();
+            return parts.links()
+                    .control(to)
+                    .call(method, parts.headers(member), request, CALL_LIMIT)
+                    .get();
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (InterruptedException e) {

@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 
 /// Sends a snapshot to a follower, with at most two chunks in memory.
 final class SnapshotSender {
@@ -36,12 +37,14 @@ final class SnapshotSender {
     }
 
     /// Returns when the follower has this snapshot, or a state that is at least as new.
-    static void send(LogAppender leader, SnapshotInfo snapshot, Links links, Endpoint to)
+    static void send(
+            LogAppender leader, SnapshotInfo snapshot, Links links, Endpoint to, Metadata headers)
             throws IOException, InterruptedException {
-        new SnapshotSender(leader, links, to).send(snapshot);
+        new SnapshotSender(leader, links, to).send(snapshot, headers);
     }
 
-    private void send(SnapshotInfo snapshot) throws IOException, InterruptedException {
+    private void send(SnapshotInfo snapshot, Metadata headers)
+            throws IOException, InterruptedException {
         // It is committed, and no older than the snapshot. Ratis would send the newest one.
         LogEntryProto configuration =
                 StoredMembership.entry(
@@ -50,6 +53,7 @@ final class SnapshotSender {
                 links.bulk(to)
                         .open(
                                 RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
+                                headers,
                                 received::add,
                                 received::add);
         try {

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// announcement.
 ///
 /// Announcements cover members that move while there is no leader to change the configuration. An
-/// announced address stays valid until the member's configured address changes.
+/// announced address stays valid until the configuration has another address or directory.
 public final class Addresses {
 
-    private record Place(Endpoint configured, Endpoint now) {}
+    private record Place(Peer configured, Endpoint now) {}
 
     private final Map<String, Place> places = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
@@ -24,18 +24,19 @@ public final class Addresses {
 
     /// Records a member's configured address. Repeated calls have no effect.
     public synchronized void configured(Peer peer) {
-        Endpoint address = peer.address();
         @Nullable Place before = places.get(peer.id());
-        if (before == null || !before.configured.equals(address)) {
-            places.put(peer.id(), new Place(address, address));
+        if (before == null || !before.configured.matches(peer)) {
+            places.put(peer.id(), new Place(peer, peer.address()));
             version.incrementAndGet();
+        } else if (!peer.directory().isEmpty()) {
+            places.put(peer.id(), new Place(peer, before.now));
         }
     }
 
     /// Records an address that a member announced and that was verified.
     public synchronized void told(Peer peer) {
         @Nullable Place before = places.get(peer.id());
-        Endpoint configured = before == null ? peer.address() : before.configured;
+        Peer configured = before == null ? peer : before.configured;
         places.put(peer.id(), new Place(configured, peer.address()));
         version.incrementAndGet();
     }

@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptors;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -17,6 +19,7 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +71,7 @@ public final class Connection {
     }
 
     private static <I, O> ClientCall<I, O> newCall(
-            ManagedChannel on, MethodDescriptor<I, O> method, CallOptions options) {
+            Channel on, MethodDescriptor<I, O> method, CallOptions options) {
         // A call must not inherit the cancellation of a request that this thread is serving.
         Context outer = Context.ROOT.attach();
         try {
@@ -82,10 +85,13 @@ public final class Connection {
     ///
     /// @return fails with the remote or transport error
     public synchronized <I, O> CompletableFuture<O> call(
-            MethodDescriptor<I, O> method, I request, Duration limit) {
+            MethodDescriptor<I, O> method, Metadata headers, I request, Duration limit) {
         CompletableFuture<O> reply = new CompletableFuture<>();
+        Channel introduced =
+                ClientInterceptors.intercept(
+                        channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
         ClientCalls.asyncUnaryCall(
-                newCall(channel(), method, CallOptions.DEFAULT.withDeadlineAfter(limit)),
+                newCall(introduced, method, CallOptions.DEFAULT.withDeadlineAfter(limit)),
                 request,
                 new StreamObserver<>() {
                     @Override
@@ -113,15 +119,18 @@ public final class Connection {
     ///
     /// @param ended called once, unless this side ends the stream first
     public <I, O> Stream<I> open(
-            MethodDescriptor<I, O> method, Consumer<O> received, Consumer<Status> ended) {
+            MethodDescriptor<I, O> method,
+            Metadata headers,
+            Consumer<O> received,
+            Consumer<Status> ended) {
         OpenStream<I, O> stream;
         synchronized (this) {
             stream = new OpenStream<>(channel(), method, received, ended);
             if (!closed) {
-                return stream.start();
+                return stream.start(headers);
             }
         }
-        return stream.start(); // ends at once, and its listener may take other locks
+        return stream.start(headers); // ends at once, and its listener may take other locks
     }
 
     private void failed(Status status) {
@@ -197,8 +206,8 @@ public final class Connection {
             this.ended = ended;
         }
 
-        Stream<I> start() {
-            call.start(this, new Metadata());
+        Stream<I> start(Metadata headers) {
+            call.start(this, headers);
             call.request(Integer.MAX_VALUE);
             return this;
         }

@@ -14,8 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,13 @@ public final class Links implements AutoCloseable {
             if (reply != null) {
                 return reply;
             }
-            var unused = bulk(from).call(PeerCall.TERM.method(), request(new byte[0]), limit);
+            var unused =
+                    bulk(from)
+                            .call(
+                                    PeerCall.TERM.method(),
+                                    new Metadata(),
+                                    request(new byte[0]),
+                                    limit);
         }
         return null;
     }
@@ -99,7 +107,9 @@ public final class Links implements AutoCloseable {
     /// @return its reply, or a failure with the remote or transport error
     public CompletableFuture<byte[]> ask(
             Endpoint to, PeerCall call, byte[] content, Duration limit) {
-        return closed ? refused() : control(to).call(call.method(), request(content), limit);
+        return closed
+                ? refused()
+                : control(to).call(call.method(), new Metadata(), request(content), limit);
     }
 
     /// Like [#ask], but on the stream of [MultiplexedClient], which costs far less. The reply is
@@ -116,16 +126,29 @@ public final class Links implements AutoCloseable {
     /// Identifies the stream on which a member answers [#askQuickly]. While it stays the same, so
     /// does that member's process.
     ///
-    /// @return 0 without such a stream, which a member of 0.1.0 lacks
+    /// @return 0 without such a stream
     public long session(Endpoint with) {
         return link(with).calls.session();
     }
 
     /// Asks a member for its term. A different member at that address rejects the request.
-    public CompletableFuture<Long> term(Peer of, Duration limit) {
+    ///
+    /// @param isRightRun whether to count the run of the member that the answer names
+    public CompletableFuture<Long> term(Peer of, Predicate<String> isRightRun, Duration limit) {
         byte[] name = of.id().getBytes(StandardCharsets.UTF_8);
         return askQuickly(of.address(), PeerCall.TERM, name, limit)
-                .thenApply(answer -> ByteBuffer.wrap(answer).getLong());
+                .thenApply(answer -> {
+                    if (!isRightRun.test(
+                            new String(
+                                    answer,
+                                    Long.BYTES,
+                                    answer.length - Long.BYTES,
+                                    StandardCharsets.US_ASCII))) {
+                        throw new IllegalStateException(
+                                of + " is not the process that this member has met");
+                    }
+                    return ByteBuffer.wrap(answer).getLong();
+                });
     }
 
     /// Opens a stream of entries to the leader.
@@ -137,6 +160,7 @@ public final class Links implements AutoCloseable {
         Connection.Stream<byte[]> entries =
                 connection.open(
                         PeerCall.PROPOSE.method(),
+                        new Metadata(),
                         reply -> refused.set(RefusedEntry.read(node, reply)),
                         status -> {
                             RefusedEntry entry = refused.get();

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +19,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A question is a [Request] whose content is the number of the [PeerCall] (1 byte), its own number
 /// (8) and that call's content. An answer is the number, [#ANSWERED] or [#REFUSED], and the reply
-/// or the reason. A member of 0.1.0 has no such stream, and gets a call for each question.
+/// or the reason.
 final class MultiplexedClient {
 
     static final byte ANSWERED = 0;
     static final byte REFUSED = 1;
-
-    /// How long a member that lacks the stream is not offered it again.
-    private static final long OLD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Question(
@@ -47,7 +44,7 @@ final class MultiplexedClient {
     private Connection.@Nullable Stream<byte[]> stream;
     private long sessions;
     private long heardNanos;
-    private long oldUntil = System.nanoTime();
+
     private @Nullable Runnable timer;
     private long timerDeadline;
 
@@ -73,14 +70,16 @@ final class MultiplexedClient {
     }
 
     private void send(long number, Question question) {
-        if (System.nanoTime() - oldUntil < 0) {
-            askAlone(number);
-            return;
-        }
+
         if (stream == null) {
             sessions++;
             heardNanos = System.nanoTime();
-            stream = connection.open(PeerCall.QUESTIONS.method(), this::answered, this::ended);
+            stream =
+                    connection.open(
+                            PeerCall.QUESTIONS.method(),
+                            new Metadata(),
+                            this::answered,
+                            this::ended);
         }
         stream.send(
                 toRequest.apply(
@@ -90,25 +89,6 @@ final class MultiplexedClient {
                                 .put(question.content)
                                 .array()));
         watch(question.deadline);
-    }
-
-    private void askAlone(long number) {
-        Question question = open.remove(number);
-        if (question != null) {
-            var unused =
-                    connection
-                            .call(
-                                    question.call.method(),
-                                    toRequest.apply(question.content),
-                                    question.limit)
-                            .whenComplete((reply, failure) -> {
-                                if (failure == null) {
-                                    question.answer.complete(reply);
-                                } else {
-                                    question.answer.completeExceptionally(failure);
-                                }
-                            });
-        }
     }
 
     private void answered(byte[] message) {
@@ -132,12 +112,7 @@ final class MultiplexedClient {
     private void ended(Status status) {
         stream = null;
         session = 0;
-        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            oldUntil = System.nanoTime() + OLD_NANOS;
-            List.copyOf(open.keySet()).forEach(this::askAlone);
-        } else {
-            failAll(status);
-        }
+        failAll(status);
     }
 
     /// One timer serves all questions, and is not reset when they are answered.

@@ -2,6 +2,7 @@ package concord.raft.peer;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 
@@ -9,7 +10,13 @@ import org.apache.ratis.protocol.RaftPeer;
 ///
 /// @param id its `node.id`
 /// @param address its advertised address
-public record Peer(String id, Endpoint address) {
+/// @param directory the id of its data directory; empty if it is not known
+public record Peer(String id, Endpoint address, String directory) {
+
+    /// A member whose directory is not known.
+    public Peer(String id, Endpoint address) {
+        this(id, address, "");
+    }
 
     /// @throws ConcordException.InvalidRequest if the id is not a valid `node.id`, or the address
     ///   is a wildcard
@@ -37,12 +44,38 @@ public record Peer(String id, Endpoint address) {
                 : Optional.of(
                         new Peer(
                                 peer.getId().toString(),
-                                Endpoint.parse("the address of a member", address)));
+                                Endpoint.parse("the address of a member", address),
+                                directoryOf(peer)));
+    }
+
+    /// The directory of a peer of Ratis' configuration. It travels as the address for
+    /// administration, which Concord does not use.
+    public static String directoryOf(RaftPeer peer) {
+        return Objects.requireNonNullElse(peer.getAdminAddress(), "");
+    }
+
+    /// A copy with this directory.
+    public Peer in(String known) {
+        return new Peer(id, address, known);
+    }
+
+    /// Whether it may have this directory. One that is not known matches any.
+    public boolean matches(String other) {
+        return directory.isEmpty() || other.isEmpty() || directory.equals(other);
+    }
+
+    /// Whether both may describe one process.
+    public boolean matches(Peer other) {
+        return id.equals(other.id) && address.equals(other.address) && matches(other.directory);
     }
 
     /// This member as a peer of Ratis' configuration.
     public RaftPeer toRaftPeer() {
-        return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
+        return RaftPeer.newBuilder()
+                .setId(id)
+                .setAddress(address.toString())
+                .setAdminAddress(directory)
+                .build();
     }
 
     private static boolean isId(String id) {

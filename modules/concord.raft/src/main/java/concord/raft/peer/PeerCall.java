@@ -16,7 +16,7 @@ public enum PeerCall {
     HELLO,
     /// A step of cluster formation.
     FORM,
-    /// Returns the member's term, for a read barrier's quorum check.
+    /// Returns the member's term and its run, for a read barrier's quorum check.
     TERM,
     /// Returns the index that a read starting now must see. Sent to the leader.
     READ_INDEX,

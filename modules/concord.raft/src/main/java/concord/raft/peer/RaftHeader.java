@@ -6,6 +6,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
@@ -34,5 +35,10 @@ final class RaftHeader {
     /// The recipient.
     static String to(RaftRpcRequestProto head) {
         return RaftPeerId.valueOf(head.getReplyId()).toString();
+    }
+
+    /// The id of the sender's cluster.
+    static String cluster(RaftRpcRequestProto head) {
+        return RaftGroupId.valueOf(head.getRaftGroupId().getId()).getUuid().toString();
     }
 }

@@ -52,6 +52,9 @@ public final class ReadBarrier implements AutoCloseable {
 
         /// The voters of each configuration whose majority is required.
         List<Electorate> electorates();
+
+        /// Whether an answer that names this run is from the member that the cluster means.
+        boolean recognises(String member, String run);
     }
 
     /// The voters of a configuration.
@@ -106,7 +109,7 @@ public final class ReadBarrier implements AutoCloseable {
         this.completer = completer;
         this.limit = limit;
         this.waits = waits;
-        this.terms = new TermCheck(links, limit);
+        this.terms = new TermCheck(links, raft::recognises, limit);
         RequestCoalescer.Timer timer = links.loop()::schedule;
         this.leaderRounds = new RequestCoalescer<>(() -> ask(Consistency.LEADER), timer);
         this.strongRounds = new RequestCoalescer<>(() -> ask(Consistency.STRONG), timer);
@@ -218,7 +221,7 @@ public final class ReadBarrier implements AutoCloseable {
     }
 
     private CompletableFuture<Long> askLeader(Endpoint leader, Consistency level) {
-        boolean sendsTerm = level == Consistency.STRONG && links.session(leader) != 0;
+        boolean sendsTerm = level == Consistency.STRONG;
         PeerCall call = sendsTerm ? PeerCall.READ_INDEX_IN_TERM : PeerCall.READ_INDEX;
         byte[] content =
                 sendsTerm

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's round of a strong read: it asks voters whether they are in a newer term.
@@ -19,12 +20,15 @@ final class TermCheck {
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Links links;
+    private final BiPredicate<String, String> recognises;
     private final Duration limit;
     private volatile List<Peer> quickest = List.of();
 
     /// @param limit the timeout of one request
-    TermCheck(Links links, Duration limit) {
+    /// @param recognises see [ReadBarrier.Raft#recognises]
+    TermCheck(Links links, BiPredicate<String, String> recognises, Duration limit) {
         this.links = links;
+        this.recognises = recognises;
         this.limit = limit;
     }
 
@@ -92,7 +96,7 @@ final class TermCheck {
 
         private void ask(Peer voter) {
             var unused =
-                    links.term(voter, limit)
+                    links.term(voter, run -> recognises.test(voter.id(), run), limit)
                             .whenCompleteAsync(
                                     (its, failure) -> answered(voter, its, failure), links.loop());
         }

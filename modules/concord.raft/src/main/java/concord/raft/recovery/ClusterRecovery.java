@@ -12,10 +12,12 @@ import concord.raft.apply.SkippedEntries;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupReplacement;
+import concord.raft.disk.Identity;
+import concord.raft.disk.LogCheck;
 import concord.raft.disk.OfflineGroup;
 import concord.raft.disk.PartialLog;
+import concord.raft.disk.Promises;
 import concord.raft.disk.SingleMemberGroup;
-import concord.raft.disk.TailRepair;
 import concord.raft.message.ClusterId;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -78,27 +80,46 @@ public final class ClusterRecovery {
             if (!Files.isDirectory(segments)) {
                 throw nothing(old);
             }
-            TailRepair.repair(segments, directory.repaired(), observer);
+            Optional<Identity> identity = intactIdentity(directory);
+            LogCheck check = new LogCheck(directory, old);
+            Optional<ConcordException.OpenFailed> damage =
+                    check.refusal(identity.map(it -> it.promises(old)).orElse(Promises.NONE));
+            check.repair(observer);
             long entryMaxBytes =
                     RatisConfiguration.entryMaxBytes(directory.withStoredLimits(settings));
             new PartialLog(directory, old, node, entryMaxBytes).refuse();
             try (OfflineGroup group = OfflineGroup.open(directory.group(old), entryMaxBytes)) {
-                return recover(directory, old, group);
+                Recovered recovered =
+                        recover(directory, old, group, identity.isPresent() && damage.isEmpty());
+                if (identity.isEmpty()) {
+                    Identity.create(directory);
+                }
+                return recovered;
             } catch (ConcordException e) {
                 throw e;
             } catch (IOException | RuntimeException e) {
-                throw TailRepair.findDamage(segments).orElseGet(() -> failed(root, e));
+                throw damage.orElseGet(() -> failed(root, e));
             }
         } catch (IOException e) {
             throw failed(root, e);
         }
     }
 
-    private Recovered recover(DataDirectory directory, ClusterId old, OfflineGroup group)
+    private static Optional<Identity> intactIdentity(DataDirectory directory) throws IOException {
+        try {
+            return Optional.of(Identity.open(directory));
+        } catch (ConcordException.OpenFailed e) {
+            return Optional.empty(); // nothing in it matters to a new cluster
+        }
+    }
+
+    /// @param opens whether the member could be started as it is
+    private Recovered recover(
+            DataDirectory directory, ClusterId old, OfflineGroup group, boolean opens)
             throws IOException {
         RaftConfiguration configuration = group.configuration().orElseThrow(() -> nothing(old));
         Map<String, RaftPeer> members = members(configuration);
-        requireLost(old, members);
+        requireLost(old, members, opens);
         Peer known =
                 Optional.ofNullable(members.get(node))
                         .flatMap(Peer::of)
@@ -142,7 +163,7 @@ public final class ClusterRecovery {
         return members;
     }
 
-    private void requireLost(ClusterId old, Map<String, RaftPeer> members) {
+    private void requireLost(ClusterId old, Map<String, RaftPeer> members, boolean opens) {
         Set<String> others = new TreeSet<>(members.keySet());
         if (!others.remove(node)) {
             throw new ConcordException.OpenFailed(
@@ -153,7 +174,7 @@ public final class ClusterRecovery {
                             + list(members)
                             + ": recover one of those");
         }
-        if (others.isEmpty()) {
+        if (others.isEmpty() && opens) {
             throw new ConcordException.ConditionFailed(
                     node
                             + " is the only member of cluster "

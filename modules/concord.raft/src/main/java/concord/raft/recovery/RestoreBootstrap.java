@@ -1,6 +1,5 @@
 package concord.raft.recovery;
 
-import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.bootstrap.Waiting;
@@ -30,8 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
 
 /// Gives members that were restored separately a cluster id that no earlier restore has had, even
 /// one of the same file with the same token.
@@ -61,7 +58,8 @@ public final class RestoreBootstrap {
     private volatile String backed = "";
     private long backedNanos = System.nanoTime() - LOYAL_NANOS;
 
-    /// The ticket is drawn here and not in the restore, whose directory may be copied.
+    /// The ticket is the id of the member's directory. A restore draws none, since its directory
+    /// may be copied.
     public RestoreBootstrap(Peer self, DataDirectory directory, Links links) throws IOException {
         this.self = self;
         this.directory = directory;
@@ -72,7 +70,8 @@ public final class RestoreBootstrap {
                 RestoredDirectory.note(directory)
                         .map(RestoreState::read)
                         .filter(it -> waits || it.cluster().equals(id))
-                        .orElseGet(() -> RestoreState.of(self.id(), waits ? id : ""));
+                        .orElseGet(() ->
+                                RestoreState.of(self.id(), waits ? id : "", self.directory()));
         if (waits) {
             keep(own);
         }
@@ -203,20 +202,6 @@ public final class RestoreBootstrap {
             keep(own.with(request.sender()));
         }
         return new Backing(own, backed);
-    }
-
-    /// Spends the ticket of a member that is removed before it has entered. Another may be added
-    /// under its name, and a restored directory must not take that one's vote.
-    public synchronized void membersChanged(RaftConfiguration applied) throws IOException {
-        for (RaftPeer before : applied.getPreviousPeers()) {
-            String name = before.getId().toString();
-            if (!own.seed().isEmpty()
-                    && !applied.getCurrentPeers().contains(before)
-                    && !own.tickets().containsKey(name)
-                    && own.tickets().size() < Cluster.MAX_INSTANCES) {
-                keep(own.with(RestoreState.of(name, own.seed())));
-            }
-        }
     }
 
     private void keep(RestoreState next) throws IOException {

@@ -37,9 +37,9 @@ final class CallThreads implements ServerCallExecutorSupplier {
     public <I, O> Executor getExecutor(ServerCall<I, O> call, Metadata headers) {
         MethodDescriptor<I, O> method = call.getMethodDescriptor();
         if (AppendReceiver.serves(method)) {
-            BooleanSupplier isFollowing = appends::isFollowing;
+            BooleanSupplier isQuick = appends::isQuick;
             return task -> {
-                if (!serializing.runIfFree(isFollowing, task)) {
+                if (!serializing.runIfFree(isQuick, task)) {
                     pool.execute(task);
                 }
             };

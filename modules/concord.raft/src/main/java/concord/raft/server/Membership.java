@@ -1,6 +1,7 @@
 package concord.raft.server;
 
 import concord.core.request.Seat;
+import concord.raft.peer.Peer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -155,7 +156,8 @@ public record Membership(
         int priority = isSame ? 1 - highest : highest;
         MembershipMetadata next =
                 metadata.seating(
-                        metadata.seats().stream().flatMap(it -> updated(it, from).stream()));
+                                metadata.seats().stream().flatMap(it -> updated(it, from).stream()))
+                        .keepingSuccessors(names(learners));
         return SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(from.voters)
@@ -175,6 +177,7 @@ public record Membership(
                         RaftPeer.newBuilder()
                                 .setId(peer.getId())
                                 .setAddress(peer.getAddress())
+                                .setAdminAddress(Peer.directoryOf(peer))
                                 .setStartupRole(role)
                                 .setPriority(priority)
                                 .build())

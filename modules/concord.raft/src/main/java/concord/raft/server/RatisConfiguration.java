@@ -63,10 +63,7 @@ public final class RatisConfiguration {
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
         // Notifies LogMachine whenever a follower without a leader stands for election.
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(properties, millis(0));
-        // The lag at which a new member counts as caught up, in entries (batches).
-        RaftServerConfigKeys.setStagingCatchupGap(properties, 100);
-        // A new member is silent while it syncs a received snapshot: about a minute for 10 GB.
-        RaftServerConfigKeys.setStagingTimeout(properties, seconds(120));
+
         return properties;
     }
 
@@ -125,6 +122,8 @@ public final class RatisConfiguration {
         // Both would report entries as durable before they are.
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
+        // Ratis then asks the state machine after each sync, and not before: see LogProgress.
+        RaftServerConfigKeys.Log.StateMachineData.setSync(properties, false);
         // Would add an entry per entry, to store a commit index that a leader recovers anyway.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
@@ -140,10 +139,6 @@ public final class RatisConfiguration {
     private static void snapshots(RaftProperties properties) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-    }
-
-    private static TimeDuration seconds(int seconds) {
-        return TimeDuration.valueOf(seconds, TimeUnit.SECONDS);
     }
 
     private static TimeDuration millis(int millis) {

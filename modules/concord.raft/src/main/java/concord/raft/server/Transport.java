@@ -48,7 +48,7 @@ public record Transport(RaftProperties properties, Parameters parameters) {
                     builder.intercept(parts.receiver()); // the first is closest to Ratis
                     builder.intercept(new SnapshotReceiver(directory, DiskReserve.of(settings)));
                     builder.intercept(serializing);
-                    builder.intercept(new RecipientInterceptor(node));
+                    builder.intercept(new RecipientInterceptor(node, parts.check()));
                     if (!wire.equals(Surroundings.Wire.OPEN)) {
                         builder.intercept(new WireInterceptor(node, wire));
                     }

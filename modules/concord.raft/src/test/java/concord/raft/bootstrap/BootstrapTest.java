@@ -75,10 +75,8 @@ class BootstrapTest {
 
             Durable.await(() -> !Files.exists(directory.resolve("formation")));
             Durable.await(() -> steps.stream().anyMatch(BootstrapTest::forgets));
-            // As a leader of 0.1.0 invites: the index comes from its handshake.
-            bootstrap
-                    .participant()
-                    .join("n2", new Message.Invite(FORMED, "test", ClusterProposal.UNKNOWN, 0));
+
+            bootstrap.participant().join("n2", new Message.Invite(FORMED, "test", 10, 0));
 
             assertEquals(FORMED, coming.join().cluster());
             assertEquals(

@@ -10,7 +10,10 @@ import concord.core.Settings;
 import concord.raft.health.HealthReport;
 import concord.raft.message.Capabilities;
 import concord.raft.message.Handshake;
+import concord.raft.message.Introduction;
 import concord.raft.message.Json;
+import concord.raft.message.Lineage;
+import concord.raft.message.Sighting;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.PeerCall;
@@ -125,7 +128,9 @@ class CommonCapabilitiesTest {
                 new Handshake("n2", "test", "", "", List.of(), 3)
                         .with(
                                 new Capabilities(6, 10, 10),
-                                new HealthReport("p", true, "", false, 0, 0)));
+                                new HealthReport("p", true, "", false, 0, 0),
+                                "",
+                                Introduction.NONE));
         assertEquals(
                 new Capabilities(6, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
     }
@@ -134,7 +139,18 @@ class CommonCapabilitiesTest {
     void anIntroductionCarriesThemAndOneOfTheFirstReleaseNone() {
         Handshake told = new Handshake("n1", "test", "", "", List.of(), 3);
         assertEquals(Capabilities.UNREPORTED, told.capabilities());
-        Handshake whole = told.with(OWN, new HealthReport("p", true, "full", true, 7, 9));
+        Handshake whole =
+                told.with(
+                        OWN,
+                        new HealthReport("p", true, "full", true, 7, 9),
+                        "no leader",
+                        new Introduction(
+                                Lineage.of("d").next(1, 2),
+                                "n2",
+                                "e",
+                                new Sighting("e", 3, 4, 5),
+                                6,
+                                7));
         assertEquals(whole, Handshake.read(whole.encoded()));
         byte[] first = Json.bytes(Json.object().put("node", "n1").put("name", "test"));
         assertEquals(Capabilities.UNREPORTED, Handshake.read(first).capabilities());

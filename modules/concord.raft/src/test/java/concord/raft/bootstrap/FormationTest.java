@@ -136,7 +136,7 @@ class FormationTest {
                                         formed.members(),
                                         0)
                                 : participant.handshake();
-                return formation.autopilot() ? own.withAutopilot("", "") : own;
+                return formation.autopilot() ? own.withAutopilot("") : own;
             }
 
             void probe() {

@@ -3,7 +3,10 @@ package concord.raft.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.health.HealthReport;
+import concord.raft.message.Capabilities;
 import concord.raft.message.Handshake;
+import concord.raft.message.Introduction;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.util.HashMap;
@@ -20,7 +23,8 @@ class ProbeResultsTest {
                         "",
                         List.of(new Peer("n", new Endpoint("127.0.0.1", 1))),
                         0)
-                .withAutopilot("", problem);
+                .with(Capabilities.UNREPORTED, HealthReport.UNREPORTED, problem, Introduction.NONE)
+                .withAutopilot("");
     }
 
     private static boolean firstPrevails(Handshake... found) {

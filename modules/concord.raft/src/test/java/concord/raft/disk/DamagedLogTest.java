@@ -8,6 +8,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.spi.Event;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.LogOwner;
 import concord.raft.config.RaftSettings;
@@ -116,6 +117,11 @@ class DamagedLogTest {
             SegmentScan.Finding finding = SegmentScan.scan(torn, 0);
             assertTrue(finding instanceof SegmentScan.Finding.Torn, cut + ": " + finding);
         }
+        // A crash in that write comes before the records of it.
+        try (SyncedIndex synced = new SyncedIndex(member.log().resolveSibling("."), false)) {
+            synced.lower(19);
+        }
+        Directories.forgetPromises(directory);
         try (Concord concord = member.open()) {
             for (int i = 0; i < 19; i++) {
                 assertTrue(concord.store().get("key" + i).isPresent());

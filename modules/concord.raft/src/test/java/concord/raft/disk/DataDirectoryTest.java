@@ -71,4 +71,16 @@ class DataDirectoryTest {
         return String.valueOf(
                 assertThrows(ConcordException.OpenFailed.class, member::open).getMessage());
     }
+
+    /// A directory in the way of the new file stands for a disk without a free block.
+    @Test
+    void aRunBeginsAlsoWhereNoNewFileCanBeWritten(@TempDir Path root) throws IOException {
+        try (DataDirectory data = DataDirectory.open(root, "n1", "test")) {
+            Identity identity = Identity.open(data);
+            Files.createDirectory(root.resolve("identity.tmp"));
+            identity.beginRun(7);
+            assertEquals(1, identity.lineage().number());
+            assertEquals(identity.lineage(), Identity.open(data).lineage());
+        }
+    }
 }

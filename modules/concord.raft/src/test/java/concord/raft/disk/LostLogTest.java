@@ -8,9 +8,11 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Value;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.config.RaftSettings;
 import concord.raft.message.ClusterId;
+import concord.raft.message.Lineage;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.testkit.TestCluster;
@@ -105,6 +107,12 @@ class LostLogTest {
 
             // Nothing in a directory of an earlier release says that there was a log.
             forgetTheGroup(cluster.directory("n2").resolve("format"));
+            Directories.forgetPromises(cluster.directory("n2"));
+            try (DataDirectory other = DataDirectory.open(cluster.directory("n3"), "n3", "test")) {
+                Identity witness = Identity.open(other);
+                witness.met("n2", Lineage.of("unknown"));
+                witness.save();
+            }
             CompletableFuture<?> lost = CompletableFuture.runAsync(() -> cluster.restart("n2"));
             cluster.restart("n3");
             lost.join();

@@ -8,6 +8,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.spi.Event;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.LogOwner;
 import java.io.IOException;
@@ -59,10 +60,13 @@ class PowerLossTest {
         Files.write(segment, log);
     }
 
+    /// As a power loss leaves the records, in a log whose entries have shared syncs.
     private void recordSyncedIndex(long index) throws IOException {
-        try (SyncedIndex note = new SyncedIndex(member.log().resolveSibling("."))) {
-            note.note(index);
+        try (SyncedIndex note = new SyncedIndex(member.log().resolveSibling("."), true)) {
+            note.lower(index);
+            note.raise(index);
         }
+        Directories.forgetPromises(directory);
     }
 
     @Test

@@ -36,7 +36,7 @@ class SyncedIndexTest {
 
     private long read() throws IOException {
         try (Stream<Path> groups = Files.list(directory.resolve("n1/raft"))) {
-            return SyncedIndex.read(groups.findAny().orElseThrow());
+            return SyncedIndex.read(groups.findAny().orElseThrow()).withoutHoles();
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Value;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.testkit.TestCluster;
 import java.io.IOException;
@@ -50,6 +51,7 @@ class UnbegunTest {
 
     /// The files that such a member leaves.
     private static void leaveTheVote(Path member) throws IOException {
+        Directories.forgetPromises(member);
         try (Stream<Path> files = Files.walk(member.resolve("raft"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (!file.endsWith("raft-meta")) {

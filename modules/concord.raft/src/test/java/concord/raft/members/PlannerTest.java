@@ -27,21 +27,20 @@ class PlannerTest {
     private static final Planner BY_HAND = new Planner(false, 3);
 
     private final Set<String> caughtUp = new HashSet<>();
-    private final Map<String, Endpoint> addresses = new HashMap<>();
+    private final Map<String, Peer> found = new HashMap<>();
     private final List<Peer> applicants = new ArrayList<>();
     private Membership members =
             new Membership(
                     Stream.of("a", "b", "c").map(it -> peer(it).toRaftPeer()).toList(),
                     List.of(),
-                    new MembershipMetadata(List.of(), Optional.empty(), List.of()));
+                    new MembershipMetadata(List.of(), Optional.empty(), List.of(), Map.of()));
 
     private static Peer peer(String id) {
         return new Peer(id, new Endpoint(id, 1));
     }
 
     private Observation seen() {
-        return new Observation(
-                "a", members, caughtUp, addresses, applicants, List.of(), Instant.EPOCH);
+        return new Observation("a", members, caughtUp, found, applicants, List.of(), Instant.EPOCH);
     }
 
     /// Returns the voters after a step.
@@ -55,20 +54,40 @@ class PlannerTest {
         assertEquals(
                 new Planner.Resign(members.without("a").voters()),
                 BY_HAND.plan(seen(), new Message.Remove("a")));
-        assertEquals(
-                new Planner.Resign(members.voters()),
-                BY_HAND.plan(seen(), new Message.Add("d", "d:1", "a", true)));
+        assertEquals(new Planner.Resign(members.voters()), replace("a", "d"));
+    }
+
+    private Planner.Step replace(String old, String next) {
+        return Planner.admit(seen(), new Message.Add(next, next + ":1", old, true), peer(next));
     }
 
     @Test
     void aReplacementIsOneChangeFromThreeVotersOn() {
-        assertEquals(
-                List.of("a", "b", "d"),
-                take(BY_HAND.plan(seen(), new Message.Add("d", "d:1", "c", true))));
+        assertEquals(List.of("a", "b", "c"), take(replace("c", "d")));
+        assertEquals(List.of(), BY_HAND.plan(seen()));
+        caughtUp.addAll(List.of("d", "e"));
+        assertEquals(List.of("a", "b", "d"), take(BY_HAND.plan(seen()).getFirst()));
         take(BY_HAND.plan(seen(), new Message.Remove("d")));
-        assertEquals(
-                List.of("a", "b", "e"),
-                take(BY_HAND.plan(seen(), new Message.Add("e", "e:1", "b", true))));
+        take(replace("b", "e"));
+        assertEquals(List.of("a", "b", "e"), take(BY_HAND.plan(seen()).getFirst()));
+    }
+
+    @Test
+    void anAdditionCanBeRepeatedAndWithdrawnUntilTheVote() {
+        take(replace("c", "d"));
+        take(replace("c", "d"));
+        assertEquals(List.of("d"), Membership.names(members.learners()));
+        assertEquals(List.of("a", "b", "c"), take(Planner.withdraw(seen(), "d")));
+        assertEquals(List.of(), members.learners());
+    }
+
+    @Test
+    void aDirectoryIsRecordedOnce() {
+        found.put("b", peer("b").in("first"));
+        take(BY_HAND.plan(seen()).getFirst());
+        found.put("b", peer("b").in("second"));
+        assertEquals(List.of(), BY_HAND.plan(seen()));
+        assertEquals("first", Peer.directoryOf(members.find("b").orElseThrow()));
     }
 
     @Test
@@ -91,7 +110,7 @@ class PlannerTest {
     void aNewAddressIsRecordedEvenWhileTheAutopilotIsHeldUp() {
         Planner autopilot = new Planner(true, 1);
         applicants.add(peer("d"));
-        addresses.put("b", new Endpoint("moved", 2));
+        found.put("b", new Peer("b", new Endpoint("moved", 2)));
         take(autopilot.plan(seen()).getFirst());
         assertEquals("moved:2", members.find("b").orElseThrow().getAddress());
         assertEquals(List.of(), autopilot.plan(seen()));

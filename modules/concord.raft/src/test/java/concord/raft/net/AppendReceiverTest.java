@@ -12,6 +12,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -25,7 +26,9 @@ import org.junit.jupiter.api.Test;
 class AppendReceiverTest {
 
     private final List<Object> sent = new ArrayList<>();
-    private final AppendReceiver receiver = new AppendReceiver();
+    private long committed = Long.MIN_VALUE;
+    private final AppendReceiver receiver =
+            new AppendReceiver(() -> committed, it -> sent.add("lost " + it));
     private CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
     private TermIndex inLog = TermIndex.valueOf(1, 4);
 
@@ -39,7 +42,9 @@ class AppendReceiverTest {
 
     AppendReceiverTest() {
         RaftLog log = standIn(RaftLog.class, name -> name.equals("getFlushIndex") ? 5L : inLog);
-        RaftServer.Division division = standIn(RaftServer.Division.class, _ -> log);
+        DivisionInfo info = standIn(DivisionInfo.class, _ -> 2L);
+        RaftServer.Division division =
+                standIn(RaftServer.Division.class, name -> name.equals("getInfo") ? info : log);
         receiver.serve(
                 standIn(RaftServer.class, name -> name.equals("getDivision") ? division : result));
     }
@@ -50,7 +55,7 @@ class AppendReceiverTest {
         request.getServerRequestBuilder()
                 .getRaftGroupIdBuilder()
                 .setId(RaftGroupId.randomId().toByteString());
-        request.addEntriesBuilder().setTerm(2).setIndex(index);
+        request.setLeaderTerm(2).addEntriesBuilder().setTerm(2).setIndex(index);
         receiver.interceptCall(new Call(), new Metadata(), (_, _) -> new ServerCall.Listener<>() {})
                 .onMessage(request.build());
     }
@@ -79,6 +84,13 @@ class AppendReceiverTest {
         sent.clear();
         acknowledge(3, 4);
         assertEquals(List.of(4L), sent);
+    }
+
+    @Test
+    void aCommittedEntryIsNotReplaced() {
+        committed = 4;
+        acknowledge(1, 4);
+        assertEquals(List.of("lost 4", Status.Code.UNAVAILABLE), sent);
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,7 @@ class SnapshotReceiverTest {
                 links.bulk(address)
                         .open(
                                 RaftServerProtocolServiceGrpc.getInstallSnapshotMethod(),
+                                new Metadata(),
                                 replies::add,
                                 replies::add);
         stream.send(request.build());

@@ -28,6 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,8 @@ class ConnectionTest {
                 ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
             BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-            links.bulk(to).open(PeerCall.PROPOSE.method(), received::add, received::add);
+            links.bulk(to)
+                    .open(PeerCall.PROPOSE.method(), new Metadata(), received::add, received::add);
             var wait =
                     new FutureTask<>(
                             () -> links.awaitBulk(to, received, Duration.ofSeconds(20)) != null);
@@ -94,7 +96,11 @@ class ConnectionTest {
             loop.execute(gate::acquireUninterruptibly);
             Connection connection = new Connection(to, () -> channel, loop, Duration.ZERO);
             Connection.Stream<byte[]> stream =
-                    connection.open(PeerCall.PROPOSE.method(), reply -> {}, ended::complete);
+                    connection.open(
+                            PeerCall.PROPOSE.method(),
+                            new Metadata(),
+                            reply -> {},
+                            ended::complete);
             Await.until(
                     "an attempt to connect",
                     () -> channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE);

@@ -140,6 +140,11 @@ class AppliedIndexTest {
         }
 
         @Override
+        public boolean recognises(String member, String run) {
+            return true;
+        }
+
+        @Override
         public long term() {
             return 1;
         }

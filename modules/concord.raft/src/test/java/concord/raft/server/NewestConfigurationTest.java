@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
@@ -116,5 +117,28 @@ class NewestConfigurationTest {
                                 "configurations");
         assertTrue(kept.size() < 100);
         assertVoters("b");
+    }
+
+    /// Ratis would forget it, and leave the state machine paused for ever.
+    @Test
+    void aSnapshotWaitsUntilRatisHasFinishedWithTheLast(@TempDir Path directory) throws Exception {
+        CompletableFuture<Boolean> loaded = new CompletableFuture<>();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try (ScriptedFollower own = new ScriptedFollower(directory)) {
+            own.afterLoad =
+                    () -> {
+                        loaded.complete(true);
+                        released.join();
+                    };
+            try {
+                own.install(1, entry(1, 5), entry(1, 0, "a", "b"), true);
+                loaded.join();
+                assertEquals(
+                        InstallSnapshotResult.IN_PROGRESS,
+                        own.install(1, entry(1, 9), entry(1, 0, "a", "b"), true));
+            } finally {
+                released.complete(true);
+            }
+        }
     }
 }

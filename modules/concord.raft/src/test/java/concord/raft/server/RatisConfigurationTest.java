@@ -30,12 +30,6 @@ class RatisConfigurationTest {
         assertTrue(pause.compareTo(RaftServerConfigKeys.Rpc.timeoutMin(usual)) < 0);
     }
 
-    @Test
-    void aNewMemberHasTimeToSyncALargeState() {
-        TimeDuration silence = RaftServerConfigKeys.stagingTimeout(usual);
-        assertTrue(silence.compareTo(TimeDuration.ONE_MINUTE) > 0);
-    }
-
     @ParameterizedTest
     @ValueSource(longs = {1, 64 << 10, 16 << 20, 64 << 20, 256 << 20})
     void allThatThereIsFits(long valueMaxBytes) {

@@ -44,6 +44,9 @@ final class ScriptedFollower implements AutoCloseable {
     private final Path directory;
     private RaftServer server;
 
+    /// Runs on the thread that has loaded a snapshot, before Ratis learns of that.
+    volatile Runnable afterLoad = () -> {};
+
     ScriptedFollower(Path directory) throws IOException {
         this.directory = directory;
         this.server = start();
@@ -150,7 +153,7 @@ final class ScriptedFollower implements AutoCloseable {
         server.close();
     }
 
-    private static final class Stateless extends BaseStateMachine {
+    private final class Stateless extends BaseStateMachine {
         private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
 
         @Override
@@ -172,6 +175,7 @@ final class ScriptedFollower implements AutoCloseable {
             Optional.ofNullable(snapshots.loadLatestSnapshot())
                     .ifPresent(it -> setLastAppliedTermIndex(it.getTermIndex()));
             getLifeCycle().startAndTransition(() -> {});
+            afterLoad.run();
         }
 
         @Override

@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -29,12 +30,14 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,8 +90,10 @@ class TransportTest {
                                 links,
                                 new Addresses(),
                                 new Followers(),
-                                new AppendReceiver(),
+                                new AppendReceiver(() -> -1, _ -> {}),
                                 new SerializingInterceptor(),
+                                _ -> new byte[0],
+                                (_, _, _) -> Optional.empty(),
                                 () -> true),
                         Surroundings.Wire.OPEN,
                         null);
@@ -106,6 +111,8 @@ class TransportTest {
         RaftRpcRequestProto.Builder header =
                 RaftRpcRequestProto.newBuilder()
                         .setRequestorId(ByteString.copyFromUtf8(candidate))
+                        .setRaftGroupId(
+                                ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId()))
                         .setReplyId(ByteString.copyFromUtf8("n1"));
         var _ =
                 RaftServerProtocolServiceGrpc.newFutureStub(channel)

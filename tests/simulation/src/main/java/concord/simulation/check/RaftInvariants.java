@@ -29,6 +29,8 @@ public final class RaftInvariants {
     /// @param term the term of the leader that committed it
     private record Commit(TermIndex entry, long term) {}
 
+    private record Voter(String id, Disk disk) {}
+
     private final Timeline timeline;
 
     /// The disks that each member has had, the present one last.
@@ -39,7 +41,7 @@ public final class RaftInvariants {
 
     private final Map<Long, String> leaders = new HashMap<>();
     private final Map<Long, LogEntryProto> applied = new HashMap<>();
-    private final Map<Disk, RaftStorageMetadata> votes = new HashMap<>();
+    private final Map<Voter, RaftStorageMetadata> votes = new HashMap<>();
     private @Nullable RaftGroupId cluster;
     private @Nullable Commit lastCommit;
 
@@ -175,13 +177,13 @@ public final class RaftInvariants {
     }
 
     /// A vote is never taken back, even after a power loss.
-    public void stored(Disk disk, RaftStorageMetadata next) {
-        RaftStorageMetadata vote = votes.get(disk);
+    public void stored(String id, Disk disk, RaftStorageMetadata next) {
+        RaftStorageMetadata vote = votes.get(new Voter(id, disk));
         if (vote != null && next.getTerm() <= vote.getTerm() && !next.equals(vote)) {
             timeline.fail("a member goes back from " + vote + " to " + next);
         }
         if (next.getVotedFor() != null && !next.getVotedFor().toString().isEmpty()) {
-            votes.put(disk, next);
+            votes.put(new Voter(id, disk), next);
         }
     }
 }

@@ -41,7 +41,17 @@ public enum Bug {
     BLIND_REENTRY,
     NO_BARRIER,
     NO_FSYNC,
-    WALL_CLOCK_EXPIRY;
+    WALL_CLOCK_EXPIRY,
+    SHORT_LOG,
+    UNWATCHED_FILES,
+    BLIND_REWIND,
+    ANY_DIRECTORY,
+    NO_SIGHTINGS,
+    NO_OBJECTION,
+    NO_INQUIRY,
+    UNDISCOVERED_MAJORITY;
+
+    private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
 
     void plant(Weaver weaver) {
         switch (this) {
@@ -93,6 +103,33 @@ public enum Bug {
                                                     && call.name().equalsString("force")
                                             ? CodeBuilder::pop2
                                             : null);
+            case SHORT_LOG ->
+                    weaver.returns(RAFT + "disk/LogCheck.needed", code -> code.loadConstant(-1L));
+            case UNWATCHED_FILES -> weaver.skip(RAFT + "FileKeeper.checkFiles");
+            case BLIND_REWIND ->
+                    weaver.returns(
+                            RAFT + "net/Followers$Acknowledged.index",
+                            code -> code.loadConstant(-1L));
+            case ANY_DIRECTORY ->
+                    weaver.returns(RAFT + "peer/Peer.directoryOf", code -> code.loadConstant(""));
+            case NO_SIGHTINGS ->
+                    weaver.returns(RAFT + "message/Lineage.lacks", CodeBuilder::iconst_0);
+            case NO_OBJECTION ->
+                    weaver.returns(
+                            RAFT + "members/Witness.objection",
+                            code ->
+                                    code.invokestatic(
+                                            OPTIONAL, "empty", MethodTypeDesc.of(OPTIONAL)));
+            case NO_INQUIRY -> weaver.skip(RAFT + "ClusterStart.inquire");
+            case UNDISCOVERED_MAJORITY ->
+                    weaver.returns(
+                            RAFT + "recovery/ClusterRecovery.discover",
+                            code ->
+                                    code.invokestatic(
+                                            ConstantDescs.CD_List,
+                                            "of",
+                                            MethodTypeDesc.of(ConstantDescs.CD_List),
+                                            true));
             case WALL_CLOCK_EXPIRY ->
                     weaver.returns(
                             RAFT + "apply/LogClock.now",

@@ -67,6 +67,11 @@ final class Disaster {
         if (last == null || hasStruck || world.nemesis.rests()) {
             return;
         }
+        if (world.kind == World.Kind.AUTOPILOT && world.hosts.size() > 1 && world.dice.oneIn(3)) {
+            survivor = null;
+            world.nemesis.suspend(() -> raiseFalseAlarm(last));
+            return;
+        }
         hasStruck = true;
         world.timeline.note("DISASTER");
         world.hosts.forEach(Host::losePower);
@@ -83,6 +88,32 @@ final class Disaster {
             }
         });
         world.wrongDisks.forget();
+    }
+
+    /// The others move while one member is down, and an operator takes them for lost.
+    private void raiseFalseAlarm(Host last) {
+        world.timeline.note("FALSE ALARM");
+        world.nemesis.rest(12_000);
+        List<Host> others = world.hosts.stream().filter(it -> !it.equals(last)).toList();
+        world.hosts.forEach(Host::kill);
+        others.stream().filter(it -> it.knowsItself).forEach(Host::move);
+        while (world.nemesis.rests() && World.now() < World.FAULTS_END) {
+            others.forEach(Host::supervise);
+            World.sleep(100);
+            List<String> listed = world.discover();
+            if (world.nemesis.isCalm(1_000)
+                    && others.stream()
+                            .anyMatch(it ->
+                                    it.isMember()
+                                            && it.running().flatMap(Instance::server).isPresent()
+                                            && listed.contains(it.address()))) {
+                world.timeline.reach(RareState.RECOVERY_BESIDE_A_MEMBER);
+                if (runTool(last, () -> Concord.recover(last.settings(), Set.of("*"))).isEmpty()) {
+                    world.timeline.fail(last + " is recovered beside a running member");
+                }
+                return;
+            }
+        }
     }
 
     private boolean recover(Host last) {

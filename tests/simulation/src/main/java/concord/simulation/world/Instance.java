@@ -109,10 +109,7 @@ final class Instance implements Observer {
     private void run() {
         world.timeline.note("starts");
         opening = Thread.currentThread();
-        try (Concord opened =
-                world.kind == World.Kind.AUTOPILOT
-                        ? Concord.open(host.settings(), List.of(this), world::discover)
-                        : Concord.open(host.settings(), List.of(this))) {
+        try (Concord opened = Concord.open(host.settings(), List.of(this))) {
             member = opened;
             Thread.interrupted(); // the stop came too late for the opening
             world.timeline.note("is open");

@@ -137,15 +137,19 @@ final class Nemesis {
         lastFaultEnd = Math.max(lastFaultEnd, until);
     }
 
-    /// Whether the last fault has ended, and the members have had time to reconnect.
-    boolean isCalm() {
-        return World.now() > lastFaultEnd + 1_000 * World.MILLI;
+    /// Whether the last fault ended at least so long ago.
+    boolean isCalm(int millis) {
+        return World.now() > lastFaultEnd + millis * World.MILLI;
     }
 
-    void putBackOldDisk() {
-        if (!isSuspended && !rests() && World.now() < World.FAULTS_END) {
-            world.wrongDisks.putBack();
-        }
+    /// Whether no disaster is in progress, and faults may still begin.
+    boolean isActive() {
+        return !isSuspended && World.now() < World.FAULTS_END;
+    }
+
+    void isolate(Host host, int millis) {
+        partition(List.of(host), World.now() + millis * World.MILLI);
+        disturbs(World.now() + millis * World.MILLI);
     }
 
     /// A check that stalls would compare states of different times.
@@ -194,14 +198,8 @@ final class Nemesis {
                     down(host, until).replaceDisk();
                 }
             }
-            case COPIED_DISK -> {
-                world.wrongDisks.copy(host);
-                Thread.startVirtualThread(() -> {
-                    World.sleep(dice.oneOf(1_000, 5_100, 6_000, 9_000));
-                    putBackOldDisk();
-                });
-            }
-            case OLD_DISK -> world.wrongDisks.putBack();
+            case COPIED_DISK -> world.wrongDisks.copy(host);
+            case OLD_DISK -> world.wrongDisks.putBackPredecessor();
             case DAMAGED_FILE -> world.wrongDisks.damage(host);
             case DELETED_FILES -> world.wrongDisks.wipe(host);
             case PAUSE -> host.running().ifPresent(it -> it.process.pauseUntil(until));

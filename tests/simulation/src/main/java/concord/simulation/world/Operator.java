@@ -142,7 +142,7 @@ final class Operator {
             add(emptied(host));
             if (dice.oneIn(2)) {
                 World.sleep(dice.oneOf(1_500, 3_000));
-                world.nemesis.putBackOldDisk();
+                world.wrongDisks.putBackPredecessor();
             }
         }
     }

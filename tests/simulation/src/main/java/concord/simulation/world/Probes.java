@@ -164,7 +164,7 @@ public final class Probes {
 
     public static void storedVote(Object file, RaftStorageMetadata vote) {
         if (server().isPresent()) {
-            world().era.raft().stored(Host.current().disk, vote);
+            world().era.raft().stored(Host.current().id, Host.current().disk, vote);
             reached(Moment.VOTE);
         }
     }

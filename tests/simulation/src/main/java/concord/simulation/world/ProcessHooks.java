@@ -80,8 +80,9 @@ public final class ProcessHooks {
         }
     }
 
+    /// The lock of a directory is not simulated.
     public static Properties properties() {
-        return Scheduler.get().process().own("properties", Properties::new);
+        return new Properties();
     }
 
     public static TimeoutExecutor timeouts() {

@@ -18,6 +18,9 @@ final class Scenario {
 
     private static final long TICK_MILLIS = 100;
 
+    /// Longer than the slowest wait of the product: a minute for a founder that has vanished.
+    private static final long RECOVERY_LIMIT = 90_000 * World.MILLI;
+
     private final World world;
     private final Disaster disaster;
 
@@ -80,7 +83,7 @@ final class Scenario {
     }
 
     private void requireTime(String failure) {
-        if (World.now() > World.FAULTS_END + recoveryLimit()) {
+        if (World.now() > World.FAULTS_END + RECOVERY_LIMIT) {
             world.hosts.forEach(host ->
                     host.running()
                             .ifPresent(it -> world.timeline.note(host + ": " + it.describe())));
@@ -102,12 +105,6 @@ final class Scenario {
         }
     }
 
-    /// Longer than the slowest wait of the product: two minutes for a new voter that has died while
-    /// it was added by hand, and otherwise one for a founder that has vanished.
-    private long recoveryLimit() {
-        return (world.kind == World.Kind.BY_HAND ? 150_000 : 90_000) * World.MILLI;
-    }
-
     /// The machines that must serve and have not, each with the reason.
     private List<String> waiting() {
         return world.hosts.stream()
@@ -127,7 +124,7 @@ final class Scenario {
 
     private String problem(Instance instance) {
         if (instance.host.wrong instanceof WrongDisk.Wiped) {
-            return "runs without its files";
+            return "has not exited without its files";
         }
         return instance.member()
                 .map(member ->

@@ -27,5 +27,7 @@ sealed interface WrongDisk {
     record Damaged(long synced, @Nullable Disk intact) implements WrongDisk {}
 
     /// Its files were deleted while the member runs.
-    record Wiped() implements WrongDisk {}
+    ///
+    /// @param at the time
+    record Wiped(long at) implements WrongDisk {}
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -70,23 +71,44 @@ final class WrongDisks {
         this.dice = world.dice;
     }
 
-    /// Copies the disk of a running member, which is then sometimes restarted.
+    /// Copies the disk of a running voter, which is then sometimes restarted. The copy returns when
+    /// a witness allows it.
     void copy(Host host) {
-        host.running()
-                .filter(it -> host.isMember() && it.member().isPresent())
-                .ifPresent(run ->
-                        run.server()
-                                .ifPresent(raft -> {
-                                    copies.add(new Copy(host, run, raft));
-                                    if (dice.oneIn(2)) {
-                                        host.kill();
-                                    }
-                                    world.nemesis.rest(dice.oneOf(0, 5_000, 5_000));
-                                }));
+        Instance run = host.running().filter(it -> it.member().isPresent()).orElse(null);
+        if (run == null
+                || run.server().isEmpty()
+                || !host.isMember()
+                || !world.era.configurations().isSteadyVoter(host.id)) {
+            return;
+        }
+        Copy copy = new Copy(host, run, run.server().orElseThrow());
+        copies.add(copy);
+        if (dice.oneIn(3)) {
+            host.kill();
+        }
+        int millis = copy.isOfSoleVoter ? 0 : dice.oneOf(1_500, 5_000, 5_000);
+        world.nemesis.rest(millis);
+        Thread.startVirtualThread(() -> {
+            World.sleep(dice.oneOf(0, millis, millis + 2_000));
+            while (World.now() < World.FAULTS_END && copies.contains(copy)) {
+                if (world.nemesis.isActive()
+                        && areAllRight()
+                        && host.disk.equals(copy.original)
+                        && world.canSpare(host)) {
+                    putBack(copy);
+                }
+                World.sleep(50);
+            }
+        });
     }
 
-    /// Finds the witnesses. Called periodically.
+    /// Finds the witnesses, and members that miss the loss of their files. Called periodically.
     void tick() {
+        for (Host host : world.hosts) {
+            if (host.wrong instanceof WrongDisk.Wiped(long at)) {
+                watchWiped(host, (World.now() - at) / World.MILLI);
+            }
+        }
         copies.removeIf(it -> !it.host.disk.equals(it.original) || !world.hosts.contains(it.host));
         for (Copy copy : copies) {
             copy.voters.addAll(world.era.configurations().possibleVoters());
@@ -101,8 +123,19 @@ final class WrongDisks {
         }
     }
 
+    /// A fixed member stays up if its settings list none of the others any more.
+    private void watchWiped(Host host, long millis) {
+        if (millis > 2_000
+                && world.nemesis.isCalm(2_000)
+                && host.running().flatMap(Instance::server).isPresent()) {
+            world.timeline.fail(host + " runs without its files");
+        } else if (millis > 15_000 && world.kind != World.Kind.AUTOPILOT) {
+            host.kill();
+        }
+    }
+
     private boolean isCalm() {
-        return world.nemesis.isCalm()
+        return world.nemesis.isCalm(1_000)
                 && world.hosts.stream().filter(Host::isMember).allMatch(Host::isReady);
     }
 
@@ -114,25 +147,29 @@ final class WrongDisks {
         return world.hosts.stream().allMatch(it -> it.wrong == null);
     }
 
-    /// Puts back a copy, or the directory of a removed member of the same name.
-    void putBack() {
-        if (!areAllRight()) {
-            return;
+    /// Puts back the directory of a removed member, in place of that of its successor.
+    void putBackPredecessor() {
+        Stream<Host> successors =
+                world.hosts.stream()
+                        .filter(it ->
+                                it.predecessor != null && it.isMember() && world.canSpare(it));
+        if (areAllRight() && world.nemesis.isActive() && !world.nemesis.rests()) {
+            dice.anyOf(successors)
+                    .ifPresent(host -> {
+                        world.timeline.reach(RareState.PREDECESSOR_RETURNED);
+                        mount(
+                                host,
+                                Objects.requireNonNull(host.predecessor),
+                                new WrongDisk.Predecessor(committed()));
+                        mayIsolate(host);
+                    });
         }
-        Optional<Host> successor =
-                dice.anyOf(
-                        world.hosts.stream()
-                                .filter(it ->
-                                        it.predecessor != null
-                                                && it.isMember()
-                                                && world.canSpare(it)));
-        if (successor.isPresent() && successor.get().predecessor instanceof Disk earlier) {
-            world.timeline.reach(RareState.PREDECESSOR_RETURNED);
-            mount(successor.get(), earlier, new WrongDisk.Predecessor(committed()));
-        } else {
-            dice.anyOf(copies.stream().filter(it -> world.canSpare(it.host)))
-                    .filter(it -> it.host.disk.equals(it.original))
-                    .ifPresent(this::putBack);
+    }
+
+    /// The member then starts without having asked anybody.
+    private void mayIsolate(Host host) {
+        if (dice.oneIn(2)) {
+            world.nemesis.isolate(host, 2_500);
         }
     }
 
@@ -144,6 +181,7 @@ final class WrongDisks {
         if (areAllWitnesses) {
             world.timeline.reach(RareState.COPY_RETURNED);
             mount(copy.host, copy.disk, new WrongDisk.Copy(committed(), copy.witnesses, false));
+            mayIsolate(copy.host);
         } else if (isCalm() && others(copy.host).anyMatch(it -> testifies(it, copy))) {
             world.timeline.reach(RareState.COPY_RETURNED_BESIDE_A_WITNESS);
             world.nemesis.rest(4_000);
@@ -227,7 +265,7 @@ final class WrongDisks {
     void wipe(Host host) {
         if (areAllRight() && host.isReady() && world.canSpare(host)) {
             world.timeline.note("the files of " + host + " are deleted");
-            host.wrong = new WrongDisk.Wiped();
+            host.wrong = new WrongDisk.Wiped(World.now());
             host.disk.flush();
             host.disk.files(Host.DATA).forEach(host.disk::unlink);
         }

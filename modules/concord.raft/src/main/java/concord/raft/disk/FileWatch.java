@@ -1,0 +1,163 @@
+package concord.raft.disk;
+
+import concord.raft.disk.Segments.Segment;
+import concord.raft.message.ClusterId;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.jspecify.annotations.Nullable;
+
+/// Notices that the files of a running member were deleted or replaced. Writes and syncs go to open
+/// descriptors, and succeed whether or not a path still leads to them.
+///
+/// One thread checks.
+public final class FileWatch {
+
+    /// The member renames and deletes files while they are listed, so one finding proves nothing.
+    private static final int FINDINGS_IN_A_ROW = 3;
+
+    private final DataDirectory directory;
+    private final Identity identity;
+
+    /// The small files that were there.
+    private final Set<Path> seen = new ConcurrentSkipListSet<>();
+
+    /// Identifies the file `synced`. Windows has no keys, but does not let an open file be
+    /// replaced.
+    private @Nullable Object key;
+
+    /// The last entry that was found in the open segment.
+    private @Nullable Cursor cursor;
+
+    /// @param lowerings see [SyncedIndex#lowerings]
+    private record Cursor(Path segment, int lowerings, long index, long offset) {}
+
+    private volatile int findings;
+
+    /// Watches a directory from the first [#check] on.
+    public FileWatch(DataDirectory directory, Identity identity) {
+        this.directory = directory;
+        this.identity = identity;
+    }
+
+    /// Whether the last check has found something that is yet to be confirmed.
+    public boolean isSuspicious() {
+        return findings > 0;
+    }
+
+    /// Forgets a finding that cannot be confirmed now.
+    public void pause() {
+        findings = 0;
+    }
+
+    /// Returns what is wrong, once that is certain. No snapshot may be in installation.
+    public Optional<String> check(ClusterId cluster, SyncedIndex synced) throws IOException {
+        Optional<String> finding;
+        try {
+            finding = find(directory.group(cluster), synced);
+        } catch (NoSuchFileException e) {
+            finding = Optional.of(e.getFile() + " is gone");
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        int inARow = finding.isPresent() ? findings + 1 : 0;
+        findings = inARow;
+        return finding.filter(it -> inARow >= FINDINGS_IN_A_ROW);
+    }
+
+    /// Names a file that the member never deletes, if one is gone. Any thread may ask.
+    public Optional<String> vanished() {
+        return seen.stream().filter(Files::notExists).findFirst().map(it -> it + " is gone");
+    }
+
+    private Optional<String> find(Path group, SyncedIndex synced) throws IOException {
+        Path root = directory.root();
+        Stream.of(
+                        root.resolve("format"),
+                        root.resolve("cluster"),
+                        StoredVote.path(group),
+                        StoredMembership.path(group))
+                .filter(Files::exists)
+                .forEach(seen::add);
+        Optional<String> vanished = vanished();
+        if (vanished.isPresent()) {
+            return vanished;
+        }
+        Path note = group.resolve(SyncedIndex.FILE);
+        Object now = Files.readAttributes(note, BasicFileAttributes.class).fileKey();
+        key = key == null ? now : key;
+        int lowerings = synced.lowerings();
+        long index = synced.index();
+        if (!identity.isInPlace()) {
+            return Optional.of(root.resolve(Identity.FILE) + " was replaced");
+        } else if (!Objects.equals(key, now) || SyncedIndex.read(group).index() < index) {
+            return Optional.of(note + " was replaced");
+        }
+        return findInLog(group, index, lowerings);
+    }
+
+    private Optional<String> findInLog(Path group, long synced, int lowerings) throws IOException {
+        Segments segments = Segments.in(group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME));
+        long end =
+                SnapshotFiles.in(group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME))
+                        .stream()
+                        .mapToLong(it -> it.at().getIndex())
+                        .max()
+                        .orElse(-1);
+        for (Segment segment : segments.all()) {
+            if (segment.first() - 1 <= end && segment.first() <= synced) {
+                end =
+                        Math.max(
+                                end,
+                                segment.isOpen()
+                                        ? follow(segment, synced, lowerings)
+                                        : segment.last());
+            }
+        }
+        return end < synced
+                ? Optional.of("the files in " + group + " lack entry " + (end + 1))
+                : Optional.empty();
+    }
+
+    /// Hops over the entries that the open segment has gained, and returns the last one it finds.
+    private long follow(Segment open, long synced, int lowerings) throws IOException {
+        Cursor from = cursor;
+        if (from == null || !from.segment.equals(open.path()) || from.lowerings != lowerings) {
+            from = new Cursor(open.path(), lowerings, open.first(), SegmentScan.HEADER.length);
+        }
+        long index = from.index;
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(open.path()))) {
+            in.skipNBytes(from.offset);
+            for (long offset = from.offset; index <= synced; index++) {
+                int length = CodedInputStream.readRawVarint32(Math.max(0, in.read()), in);
+                if (length <= 0) {
+                    break;
+                }
+                in.skipNBytes((long) length + Integer.BYTES);
+                cursor = new Cursor(open.path(), lowerings, index, offset);
+                offset +=
+                        CodedOutputStream.computeUInt32SizeNoTag(length)
+                                + (long) length
+                                + Integer.BYTES;
+            }
+        } catch (EOFException | InvalidProtocolBufferException e) {
+            // The file ends before this entry.
+        }
+        return index - 1;
+    }
+}

@@ -1,0 +1,240 @@
+package concord.raft.disk;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.core.ConcordException;
+import concord.core.file.Sync;
+import concord.raft.message.ClusterId;
+import concord.raft.message.Json;
+import concord.raft.message.Lineage;
+import concord.raft.message.Sighting;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.zip.CRC32C;
+
+/// The `identity` file of a data directory: its [Lineage], its [Promises], and its [Sighting]s of
+/// other members (ADR 31).
+///
+/// The file is a line of JSON and a line with its CRC-32C, since a wrong sighting would stop a
+/// sound member. It may lag behind memory, and then only claims less.
+public final class Identity {
+
+    static final String FILE = "identity";
+
+    /// The key in the [FormatFile] that shows that this file must exist.
+    private static final String NOTE = "directory";
+
+    /// Enough for the voters and for many that have left, whose copies may still return.
+    private static final int KEPT_SIGHTINGS = 32;
+
+    private final Path path;
+    private final String directory;
+
+    /// Held while the file is written or compared. The monitor guards the state, and never waits
+    /// for the disk.
+    private final ReentrantLock writing = new ReentrantLock();
+
+    private String stored = "";
+
+    /// What a failed write may have stored all the same.
+    private String attempted = "";
+
+    private Lineage lineage;
+    private String cluster;
+    private Promises promises;
+    private boolean isUrgent;
+
+    /// By name, the most recent last.
+    private final SequencedMap<String, Sighting> sightings = new LinkedHashMap<>();
+
+    private Identity(Path path, JsonNode json) {
+        this.path = path;
+        this.lineage = Lineage.read(json.path("lineage"));
+        this.directory = lineage.directory();
+        this.cluster = json.path("cluster").asText();
+        this.promises =
+                new Promises(
+                        json.path("term").asLong(),
+                        json.path("voted").asBoolean(),
+                        lineage.sighting().index(),
+                        json.path("configuration").asLong(-1));
+        json.path("sightings").forEachEntry((name, it) -> sightings.put(name, Sighting.read(it)));
+    }
+
+    /// Reads the identity of a directory, or gives it one.
+    ///
+    /// @throws ConcordException.OpenFailed if the file is damaged, lost or from another directory
+    public static Identity open(DataDirectory data) throws IOException {
+        Path path = data.root().resolve(FILE);
+        FormatFile format = new FormatFile(data.root());
+        Optional<String> noted = format.get(NOTE);
+        Optional<Identity> found = DataDirectory.read(path, text -> parse(path, text));
+        if (noted.isPresent() && !noted.equals(found.map(Identity::directory))) {
+            throw RepairAdvice.damaged(
+                    path,
+                    found.isEmpty()
+                            ? "it is missing"
+                            : "its id differs from that in " + path.resolveSibling("format"));
+        }
+        Identity identity = found.isPresent() ? found.get() : create(data);
+        if (noted.isEmpty() && found.isPresent()) {
+            format.put(NOTE, identity.directory);
+        }
+        return identity;
+    }
+
+    /// Gives a directory a new identity.
+    public static Identity create(DataDirectory data) throws IOException {
+        Lineage first = Lineage.of(UUID.randomUUID().toString());
+        Identity identity =
+                new Identity(data.root().resolve(FILE), Json.object().set("lineage", first.json()));
+        identity.save();
+        new FormatFile(data.root()).put(NOTE, identity.directory);
+        return identity;
+    }
+
+    private static Identity parse(Path path, String text) {
+        String json = text.lines().findFirst().orElse("");
+        if (!text.startsWith(withSum(json))) {
+            throw new IllegalArgumentException("its checksum is wrong");
+        }
+        Identity identity = new Identity(path, Json.read(json.getBytes(StandardCharsets.UTF_8)));
+        identity.stored = withSum(json);
+        identity.attempted = identity.stored;
+        return identity;
+    }
+
+    private static String withSum(String json) {
+        CRC32C sum = new CRC32C();
+        sum.update(json.getBytes(StandardCharsets.UTF_8));
+        return json + "\n" + HexFormat.of().toHexDigits((int) sum.getValue()) + "\n";
+    }
+
+    /// The id of the directory.
+    public String directory() {
+        return directory;
+    }
+
+    /// The directory's runs, and how far the current one has come.
+    public synchronized Lineage lineage() {
+        return lineage.reaching(promises.index());
+    }
+
+    /// The last entry that the member has ever had both committed and synced, or -1.
+    public synchronized long index() {
+        return promises.index();
+    }
+
+    /// What the member has promised in a cluster. A recovery begins another.
+    public synchronized Promises promises(ClusterId in) {
+        if (!cluster.equals(in.toString())) {
+            cluster = in.toString();
+            promises = Promises.NONE;
+        }
+        return promises;
+    }
+
+    /// Adds to what the member has promised.
+    public synchronized void promise(ClusterId in, Promises more) {
+        Promises before = promises(in);
+        promises = before.and(more);
+        isUrgent |= promises.term() != before.term() || promises.hasVoted() != before.hasVoted();
+    }
+
+    /// Begins a run, durably. A member must start on a full disk, and then overwrites the file.
+    ///
+    /// @param logEnd the last entry that the directory has
+    public void beginRun(long logEnd) throws IOException {
+        synchronized (this) {
+            lineage = lineage().next(new SecureRandom().nextInt(), logEnd);
+        }
+        writing.lock();
+        try {
+            try {
+                save();
+            } catch (IOException full) {
+                int missing = attempted.length() - Math.toIntExact(Files.size(path));
+                Files.writeString(
+                        path, "\n".repeat(Math.max(0, missing)), StandardOpenOption.APPEND);
+                Files.writeString(path, attempted, StandardOpenOption.WRITE);
+                stored = attempted;
+            }
+            Sync.force(path); // on Windows, only this makes a rename durable
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /// The state in which a member was last met.
+    public synchronized Sighting sighting(String member) {
+        return sightings.getOrDefault(member, Sighting.NONE);
+    }
+
+    /// Remembers a member's state, unless it is older than the known one.
+    public synchronized void met(String member, Lineage its) {
+        Sighting before = sighting(member);
+        Sighting now = its.sighting();
+        if (!its.lacks(before) && (!now.isOfRun(before) || now.index() > before.index())) {
+            isUrgent |= !now.isOfRun(before);
+            sightings.putLast(member, now);
+            if (sightings.size() > KEPT_SIGHTINGS) {
+                sightings.pollFirstEntry();
+            }
+        }
+    }
+
+    /// Whether the file lacks more than the progress of a log.
+    public synchronized boolean isUrgent() {
+        return isUrgent;
+    }
+
+    /// Brings the file up to date, durably. It leaves alone a file that is not its own.
+    public void save() throws IOException {
+        writing.lock();
+        try {
+            String text = text();
+            if (!text.equals(stored) && (stored.isEmpty() || isInPlace())) {
+                attempted = text;
+                DataDirectory.writeDurably(path, text);
+                stored = text;
+            }
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /// Whether the file is as this process has left it.
+    boolean isInPlace() throws IOException {
+        writing.lock();
+        try {
+            String found = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+            stored = found.startsWith(attempted) ? attempted : stored;
+            return found.startsWith(stored);
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private synchronized String text() {
+        isUrgent = false;
+        ObjectNode json =
+                Json.object()
+                        .put("cluster", cluster)
+                        .put("term", promises.term())
+                        .put("voted", promises.hasVoted())
+                        .put("configuration", promises.configuration());
+        json.set("lineage", lineage().json());
+        sightings.forEach((name, it) -> json.withObjectProperty("sightings").set(name, it.json()));
+        return withSum(json.toString());
+    }
+}

@@ -1,0 +1,22 @@
+package concord.raft.disk;
+
+/// What a member's Raft files are known to hold. No crash takes any of it back.
+///
+/// @param term the stored term
+/// @param hasVoted whether a vote is stored in that term
+/// @param index the last entry that is both committed and synced, or -1
+/// @param configuration the index of the newest configuration that was applied, or -1
+public record Promises(long term, boolean hasVoted, long index, long configuration) {
+
+    /// Those of a member that has stored nothing.
+    public static final Promises NONE = new Promises(0, false, -1, -1);
+
+    /// All that these and later ones say. After a restart, a member knows less than it has.
+    Promises and(Promises later) {
+        return new Promises(
+                Math.max(term, later.term),
+                (hasVoted && term >= later.term) || (later.hasVoted && later.term >= term),
+                Math.max(index, later.index),
+                Math.max(configuration, later.configuration));
+    }
+}

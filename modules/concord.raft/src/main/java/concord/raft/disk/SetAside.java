@@ -1,0 +1,65 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import concord.core.file.Sync;
+import concord.core.spi.ProcessLock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/// Moves a member's files to `aside/N` in its data directory, which then is that of a new member.
+/// Backups and the audit trail stay.
+public final class SetAside {
+
+    private static final String FOLDER = "aside";
+
+    /// The mark of the refusal goes last, so that a crash leaves nothing that opens.
+    private static final List<String> FILES =
+            List.of(
+                    "raft",
+                    "restored",
+                    "recovering",
+                    "reunion",
+                    "formation",
+                    "cluster",
+                    Identity.FILE,
+                    "format",
+                    RefusalMark.FILE);
+
+    private SetAside() {}
+
+    /// Moves the files durably, and returns their new place.
+    ///
+    /// @throws ConcordException.OpenFailed if the directory is in use
+    public static Path move(Path root, String why) throws IOException {
+        ProcessLock lock = DataDirectory.lock(root);
+        try (lock) {
+            new RefusalMark(root).set(why);
+            Path folder = Files.createDirectories(root.resolve(FOLDER));
+            int number = 1;
+            while (Files.exists(folder.resolve(Integer.toString(number)))) {
+                number++;
+            }
+            Path place = Files.createDirectory(folder.resolve(Integer.toString(number)));
+            Sync.force(folder);
+            for (String name : FILES) {
+                if (Files.exists(root.resolve(name))) {
+                    Files.move(
+                            root.resolve(name),
+                            place.resolve(name),
+                            StandardCopyOption.ATOMIC_MOVE);
+                    Sync.force(place);
+                    Sync.force(root);
+                }
+            }
+            return place;
+        }
+    }
+
+    /// Whether a directory has had a cluster, and so must found none.
+    public static boolean hasHappened(DataDirectory directory) {
+        return Files.exists(directory.root().resolve(FOLDER));
+    }
+}

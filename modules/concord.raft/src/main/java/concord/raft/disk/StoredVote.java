@@ -1,0 +1,36 @@
+package concord.raft.disk;
+
+import concord.core.ConcordException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
+
+/// The term and the vote in Ratis' file `raft-meta`. Ratis would accept a file that has lost its
+/// end, and with it the vote.
+///
+/// @param isCast whether the member has voted in that term
+record StoredVote(long term, boolean isCast) {
+
+    private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
+    private static final Pattern VOTE = Pattern.compile("(?m)^votedFor=([\\w.-]*)\\R");
+
+    static Path path(Path group) {
+        return group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME).resolve("raft-meta");
+    }
+
+    /// @throws ConcordException.OpenFailed if the file is damaged
+    static StoredVote read(Path group) throws IOException {
+        return DataDirectory.read(path(group), StoredVote::parse).orElse(new StoredVote(0, false));
+    }
+
+    private static StoredVote parse(String text) {
+        Matcher term = TERM.matcher(text);
+        Matcher vote = VOTE.matcher(text);
+        if (!term.find() || !vote.find()) {
+            throw new IllegalArgumentException("it lacks the term or the vote");
+        }
+        return new StoredVote(Long.parseLong(term.group(1)), !vote.group(1).isEmpty());
+    }
+}

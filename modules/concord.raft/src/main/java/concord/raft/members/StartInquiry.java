@@ -1,0 +1,112 @@
+package concord.raft.members;
+
+import concord.core.ConcordException;
+import concord.raft.bootstrap.ProbeResults;
+import concord.raft.discovery.Discovery;
+import concord.raft.message.Handshake;
+import concord.raft.message.Message;
+import concord.raft.message.Reply;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.server.Membership;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Asks all members that can be reached what they know of this one, before it takes part in Raft.
+/// Otherwise a copy could elect itself, or be elected by members that know no better.
+///
+/// Used by the thread that opens the member.
+public final class StartInquiry {
+
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final long PAUSE_MILLIS = 50;
+
+    private final ClusterView view;
+    private final Witness witness;
+    private final Map<Endpoint, Handshake> answers = new LinkedHashMap<>();
+
+    /// Asks nothing before [#ask].
+    public StartInquiry(ClusterView view, Witness witness) {
+        this.view = view;
+        this.witness = witness;
+    }
+
+    /// Tells the [Witness] what the others say. Learners ask only the voters, since there may be
+    /// many.
+    ///
+    /// @throws ConcordException.OpenFailed if another process of this member runs
+    public void ask(RaftConfiguration stored, Discovery discovery) {
+        String self = view.self.id();
+        boolean votes = Membership.names(stored.getAllPeers()).contains(self);
+        Set<Endpoint> places = new LinkedHashSet<>(votes ? discovery.endpoints() : Set.of());
+        Membership.everyone(stored).stream()
+                .filter(it ->
+                        votes
+                                || stored.getPeer(it.getId()) != null
+                                || Membership.name(it).equals(self))
+                .flatMap(it -> Peer.of(it).stream())
+                .forEach(it -> places.add(it.address()));
+        ask(places);
+        ask(
+                answers.values().stream()
+                        .flatMap(it -> it.members().stream())
+                        .filter(it -> it.id().equals(self) && !places.contains(it.address()))
+                        .map(Peer::address)
+                        .toList());
+        answers.values().forEach(it -> witness.judge(it, stored.getLogEntryIndex()));
+    }
+
+    private void ask(Collection<Endpoint> places) {
+        List<Endpoint> others =
+                places.stream().filter(it -> !it.equals(view.self.address())).toList();
+        ProbeResults.take(others, List.of(), view.links, LIMIT)
+                .answers()
+                .forEach((place, other) -> {
+                    if (!other.cluster().equals(view.id())) {
+                        return;
+                    } else if (other.node().equals(view.self.id())
+                            && view.self.matches(other.directory())) {
+                        throw AddressAnnouncer.alreadyRunning(view.self, place.toString());
+                    }
+                    answers.put(place, other);
+                });
+    }
+
+    /// The last entry that a member which has answered knows to be committed.
+    public long committed() {
+        return answers.values().stream().mapToLong(it -> it.health().committed()).max().orElse(-1);
+    }
+
+    /// Has the members that have answered store this run, once this member listens.
+    public CompletableFuture<?> showRun() {
+        long begun = view.timing.nanos();
+        return CompletableFuture.allOf(
+                        answers.keySet().stream()
+                                .map(it -> showRun(it, begun))
+                                .toArray(CompletableFuture[]::new))
+                .exceptionally(unheard -> null);
+    }
+
+    /// The other member calls back, at first on a connection that is still broken.
+    private CompletableFuture<Reply> showRun(Endpoint to, long begun) {
+        return new Message.Move(view.self.address())
+                .send(view.links, to, LIMIT)
+                .thenCompose(reply ->
+                        reply instanceof Reply.AddressCheck check
+                                        && !check.problem().isEmpty()
+                                        && !view.timing.isOver(begun, LIMIT)
+                                ? new CompletableFuture<Reply>()
+                                        .completeOnTimeout(
+                                                reply, PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                                        .thenCompose(paused -> showRun(to, begun))
+                                : CompletableFuture.completedFuture(reply));
+    }
+}

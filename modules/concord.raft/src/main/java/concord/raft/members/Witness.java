@@ -1,0 +1,182 @@
+package concord.raft.members;
+
+import concord.core.ConcordException;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.Identity;
+import concord.raft.disk.LogCheck;
+import concord.raft.disk.RefusalMark;
+import concord.raft.disk.RepairAdvice;
+import concord.raft.message.Handshake;
+import concord.raft.message.Introduction;
+import concord.raft.message.Lineage;
+import concord.raft.message.Sighting;
+import concord.raft.net.Followers;
+import concord.raft.peer.Peer;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftConfiguration;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a process is the member that the cluster means (ADR 31): it has the directory
+/// that the configuration records, and all that this directory was ever seen to have.
+///
+/// A member judges itself by what the others know of it, and rejects the Raft calls of a copy. No
+/// method waits for the disk, except [#refusal] and [#remember].
+public final class Witness {
+
+    private final ClusterView view;
+    private final Identity identity;
+    private final Followers followers;
+    private final Supplier<LogCheck.End> end;
+    private final LongPredicate precedesJoin;
+    private final AtomicReference<@Nullable String> finding = new AtomicReference<>();
+
+    /// @param end this member's last synced entry, and then its term
+    /// @param precedesJoin whether a log index is from before this member was added
+    public Witness(
+            ClusterView view,
+            Identity identity,
+            Followers followers,
+            Supplier<LogCheck.End> end,
+            LongPredicate precedesJoin) {
+        this.view = view;
+        this.identity = identity;
+        this.followers = followers;
+        this.end = end;
+        this.precedesJoin = precedesJoin;
+    }
+
+    /// What this member says when it calls or answers another.
+    public Introduction introduceTo(String member) {
+        Followers.Acknowledged last = followers.acknowledged(member);
+        return new Introduction(
+                identity.lineage(),
+                member,
+                view.directoryOf(member),
+                identity.sighting(member),
+                last.term(),
+                view.isVoter(member) ? last.index() : -1); // a new member may discard its log
+    }
+
+    /// Why a Raft call must not be served, if it must not.
+    public Optional<String> objection(String from, Introduction said) {
+        judge(from, said);
+        if (!view.self.matches(said.directory())) {
+            return Optional.of(
+                    "this is another directory than that of the member " + view.self.id());
+        } else if (said.sender().lacks(identity.sighting(from))) {
+            return Optional.of(from + " runs on a copy from the past");
+        }
+        return Optional.ofNullable(finding.get());
+    }
+
+    /// Compares this member with what another of its cluster knows of it.
+    public void judge(String from, Introduction said) {
+        if (!said.to().equals(view.self.id()) || !view.self.matches(said.directory())) {
+            return;
+        }
+        LogCheck.End own = end.get();
+        if (identity.lineage().lacks(said.sighting())) {
+            refuse(from + " has met this member in a later state");
+        } else if (own.index() < said.acknowledged() && own.term() <= said.term()) {
+            // Only a later leader can have had the entries replaced.
+            refuse(
+                    "its log ends at entry %s, but it has acknowledged entry %s to %s"
+                            .formatted(own.index(), said.acknowledged(), from));
+        }
+    }
+
+    /// Compares this member with the handshake from any address.
+    ///
+    /// @param own the index of this member's configuration
+    public void judge(Handshake other, long own) {
+        if (!other.cluster().equals(view.id())) {
+            return;
+        }
+        judge(other.node(), other.introduction());
+        if (other.membersAt() > own && !precedesJoin.test(other.membersAt())) {
+            for (Peer member : other.members()) {
+                if (member.id().equals(view.self.id()) && !view.self.matches(member.directory())) {
+                    finding.compareAndSet(
+                            null,
+                            "member %s was removed from cluster %s, or data.dir is an earlier one of it: %s knows another directory under that name"
+                                    .formatted(member.id(), view.name, other.node()));
+                }
+            }
+        }
+    }
+
+    /// Like [#judge(Handshake, long)], for a member that runs.
+    void judge(Handshake other) {
+        view.raft
+                .configuration()
+                .map(RaftConfiguration::getLogEntryIndex)
+                .ifPresent(it -> judge(other, it));
+    }
+
+    /// Records that this member runs on a copy from the past.
+    public void refuse(String why) {
+        finding.compareAndSet(
+                null, "data.dir is a copy from the past, or has lost entries: " + why);
+    }
+
+    /// Records that the leader lacks an entry which this member knows to be committed.
+    public void lostByCluster(long index) {
+        finding.compareAndSet(
+                null,
+                "the leader lacks entry %s, which this member has as committed: it was elected with a wrong disk, and %s"
+                        .formatted(index, RepairAdvice.ONLY_COPY));
+    }
+
+    /// Takes note of a member that answers where the cluster knows it. Only a voter has promised
+    /// anything.
+    void met(Handshake member) {
+        Lineage its = member.introduction().sender();
+        if (!its.equals(Lineage.NONE)
+                && (view.isVoter(member.node())
+                        || identity.sighting(member.node()).directory().equals(its.directory()))) {
+            identity.met(member.node(), its);
+        }
+    }
+
+    /// Like [#met], but durably.
+    void remember(Handshake member) throws IOException {
+        met(member);
+        identity.save();
+    }
+
+    /// Names this run of this directory, for [#recognises].
+    public String run() {
+        return name(identity.lineage().sighting());
+    }
+
+    /// Whether an answer is from the run of a member that was last met, and so may be counted.
+    ///
+    /// @param run empty from a member of 0.3.0
+    public boolean recognises(String member, String run) {
+        Sighting known = identity.sighting(member);
+        String directory = view.directoryOf(member);
+        return run.isEmpty()
+                || (run.startsWith(directory)
+                        && (known.equals(Sighting.NONE)
+                                || !run.startsWith(known.directory())
+                                || run.equals(name(known))));
+    }
+
+    private static String name(Sighting run) {
+        return run.directory() + "/" + run.token();
+    }
+
+    /// The reason to stop for good, if there is one. It is stored first, since the witness may be
+    /// down at the next start.
+    public Optional<ConcordException.OpenFailed> refusal(DataDirectory directory) {
+        return Optional.ofNullable(finding.get())
+                .map(why -> {
+                    new RefusalMark(directory.root()).setOrLog(why);
+                    return RepairAdvice.refusal(why + ". ");
+                });
+    }
+}

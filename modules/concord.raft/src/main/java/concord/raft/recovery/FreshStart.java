@@ -1,0 +1,61 @@
+package concord.raft.recovery;
+
+import concord.core.ClusterSettings;
+import concord.core.ConcordException;
+import concord.core.Settings;
+import concord.core.spi.Surroundings;
+import concord.raft.bootstrap.Waiting;
+import concord.raft.disk.SetAside;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// The autopilot's way back for a member with a bad directory: while the others have a majority,
+/// and so all data, the member sets its files aside and joins as a new one.
+public final class FreshStart {
+
+    /// Long enough for members that start together to elect a leader.
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private FreshStart() {}
+
+    /// Returns whether the files were set aside.
+    ///
+    /// @param settings those of a new member
+    public static boolean prepare(
+            Settings settings, ConcordException refusal, Surroundings surroundings)
+            throws IOException {
+        String name = settings.get(Settings.CLUSTER_NAME);
+        String why = String.valueOf(refusal.getMessage());
+        Duration timeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
+        long limitNanos =
+                (timeout.isZero() || timeout.compareTo(LIMIT) > 0 ? LIMIT : timeout).toNanos();
+        long begun = System.nanoTime();
+        Waiting waiting = new Waiting(Duration.ZERO);
+        boolean hasMajority =
+                new OtherMembers(settings, surroundings, List.of())
+                        .awaitMajority(
+                                it -> it.name().equals(name),
+                                () -> {
+                                    waiting.say(
+                                            "Waiting for a majority of cluster "
+                                                    + name
+                                                    + ", to join it as a new member, since "
+                                                    + why);
+                                    return System.nanoTime() - begun < limitNanos;
+                                });
+        if (hasMajority) {
+            Path place =
+                    SetAside.move(
+                            settings.get(Settings.DATA_DIR).toAbsolutePath().normalize(), why);
+            System.getLogger("concord.raft")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "This member has set its files aside in {0}, and joins as a new member. Delete them once you know the cause: {1}",
+                            place,
+                            why);
+        }
+        return hasMajority;
+    }
+}

@@ -1,0 +1,50 @@
+package concord.raft.message;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class LineageTest {
+
+    /// A directory in its first run, at entry 10.
+    private final Lineage first = Lineage.of("d").next(1, -1).reaching(10);
+
+    @Test
+    void aDirectoryLacksNothingOfItsPast() {
+        Lineage later = first.next(2, 10).reaching(20).next(3, 25);
+        assertFalse(later.lacks(first.sighting()));
+        assertFalse(later.lacks(later.sighting()));
+        assertFalse(later.lacks(Sighting.NONE));
+        assertEquals(later, Lineage.read(later.json()));
+    }
+
+    @Test
+    void aDelayedViewOfTheCurrentRunIsNoCopy() {
+        assertFalse(first.lacks(first.reaching(11).sighting()));
+    }
+
+    @Test
+    void aCopyLacksALaterRunHoweverOftenItStarts() {
+        Sighting original = first.next(2, 10).sighting();
+        assertTrue(first.lacks(original));
+        assertTrue(first.next(7, 10).lacks(original));
+        assertTrue(first.next(7, 10).next(8, 10).lacks(original));
+    }
+
+    @Test
+    void aCopyLacksLaterEntriesOfItsRunEvenOnceItHasCaughtUp() {
+        assertTrue(first.next(7, 10).reaching(99).lacks(first.reaching(11).sighting()));
+    }
+
+    @Test
+    void anotherDirectoryAndAForgottenRunProveNothing() {
+        assertFalse(Lineage.of("e").next(7, -1).lacks(first.sighting()));
+        Lineage restarted = first;
+        for (int token = 2; token < 100; token++) {
+            restarted = restarted.next(token, 10);
+        }
+        assertFalse(restarted.lacks(first.sighting()));
+    }
+}
