@@ -183,6 +183,51 @@ class UpgradeIT {
         }
     }
 
+    /// The old directory and `n3` both lack the write, and would be a majority.
+    @Test
+    void aDirectoryThatWasRemovedBeforeTheUpgradeGetsNoVote() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {
+            cluster.form(old);
+            transfer(cluster, "n2");
+            cluster.kill("n1");
+            change(cluster, old, "n2", "remove", "n1");
+            Path removed = setAside(cluster, "n1");
+            cluster.startNewcomer("n1", old);
+            change(cluster, old, "n2", "add", cluster.member("n1"));
+            cluster.awaitReady("n1");
+
+            for (String id : List.of("n1", "n3", "n2")) {
+                restart(cluster, id, Image.CONCORD);
+            }
+            awaitDirectoryIds(cluster);
+            transfer(cluster, "n2");
+            long recorded = applied(cluster, "n2");
+            Await.until("n3 to know the ids", () -> applied(cluster, "n3") >= recorded);
+
+            cluster.kill("n3");
+            try (Client client = cluster.connect("n2")) {
+                client.store().put("acknowledged", Value.of(true));
+            }
+            cluster.kill("n1");
+            cluster.kill("n2");
+
+            setAside(cluster, "n1");
+            Files.move(removed, cluster.machine("n1"));
+            cluster.launch("n3", Image.CONCORD);
+            cluster.launch("n1", Image.CONCORD);
+            assertFalse(cluster.becomesReady("n1"), "the removed directory of n1 serves");
+            assertExitsAsRemoved(cluster, "n1");
+
+            cluster.start("n2", Image.CONCORD);
+            cluster.awaitReady("n3");
+            for (String id : cluster.running()) {
+                try (Client client = cluster.connect(id)) {
+                    assertTrue(client.store().get("acknowledged").isPresent(), id);
+                }
+            }
+        }
+    }
+
     /// The old command runs its release's recipe; the embedded member takes a lock in one round.
     @Test
     void locksOfTheLastReleaseAndOfThisBuildExcludeEachOther() throws Exception {
@@ -286,6 +331,15 @@ class UpgradeIT {
             IO.println("not settled yet: " + e);
             return false;
         }
+    }
+
+    private static void awaitDirectoryIds(MixedCluster cluster) {
+        Await.until(
+                "the leader to record the directory ids",
+                () ->
+                        cluster.running().stream()
+                                .map(cluster::log)
+                                .anyMatch(log -> log.contains("Recorded the directory ids")));
     }
 
     private static void assertExitsAsRemoved(MixedCluster cluster, String id) {
