@@ -102,6 +102,7 @@ class UpgradeIT {
             settle(cluster, callers, "n1");
 
             // The leader stops under load and is downgraded. It follows, leads, and is upgraded.
+            awaitDirectoryIds(cluster);
             restart(cluster, "n1", old);
             progress(callers);
             settle(cluster, callers, "n1");
