@@ -54,7 +54,10 @@ class ReplaceTest {
                             Client.builder(served.address()).timeout(Await.PATIENCE).connect()) {
                 client.cluster().replace(dead, "n4", address);
                 try (Concord _ = opening.join()) {
-                    assertEquals(before + 2, leader.status().commitIndex(), "joint, then new");
+                    assertEquals(
+                            before + 4,
+                            leader.status().commitIndex(),
+                            "it joins as a learner, and one change swaps the votes");
                     List<String> ids = client.cluster().members().stream().map(Member::id).toList();
                     assertEquals("n4", ids.getLast());
                     assertFalse(ids.contains(dead));

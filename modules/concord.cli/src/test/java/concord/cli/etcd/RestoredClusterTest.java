@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Members that are restored separately, always with the same token.
 @Tag("long")
@@ -104,13 +106,31 @@ class RestoredClusterTest {
     }
 
     /// Another member may since have been added under its name.
-    @Test
-    void aMemberThatWasRemovedBeforeItsFirstStartStaysOut() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatWasRemovedBeforeItsFirstStartStaysOut(boolean hasSuccessor) {
         List<Concord> two = start(restore(0), restore(1));
         two.getFirst().cluster().remove("m2");
         two.forEach(RestoredClusterTest::value);
+        Settings late = restore(2);
+        if (hasSuccessor) {
+            Settings empty =
+                    late.toBuilder()
+                            .set(Settings.DATA_DIR, directory.resolve("successor"))
+                            .set(Settings.CLUSTER_NAME, two.getFirst().cluster().identity().name())
+                            .build();
+            var successor =
+                    CompletableFuture.supplyAsync(
+                            () -> Concord.open(empty), Thread.ofPlatform()::start);
+            two.getFirst().cluster().add("m2", "127.0.0.1:" + ports.get(2));
+            successor.join().close();
+            two.forEach(RestoredClusterTest::value);
+        }
 
-        assertWaits(restore(2), "is in a cluster that already had a member m2");
+        String why =
+                assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(late).close())
+                        .toString();
+        assertTrue(why.contains("was removed from cluster"), why);
     }
 
     @Test

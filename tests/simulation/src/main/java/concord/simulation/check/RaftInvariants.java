@@ -54,6 +54,8 @@ public final class RaftInvariants {
         return lastCommit == null ? -1 : lastCommit.entry.getIndex();
     }
 
+    /// Records the disk with which a member starts.
+    ///
     /// @param wasEmpty whether the member has got this disk without data
     public void starts(RaftServer.Division server, Disk disk, boolean wasEmpty) {
         Set<Disk> own =
