@@ -175,7 +175,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
     @Override
     public CompletableFuture<Void> barrier(Consistency level) {
         String why = parts.failStop.reason();
-        return why == null
+        // A liveness probe is such a read, and a restart would lose what only memory has.
+        return why == null || (level == Consistency.EVENTUAL && hasLostFiles())
                 ? mode.barrier(level)
                 : CompletableFuture.failedFuture(new ConcordException.Unavailable(why));
     }

@@ -145,7 +145,7 @@ public final class RecoverCommand implements Callable<Integer> {
         String node = settings.get(Settings.NODE_ID);
         return """
         Recovered: %s is the only member of a new cluster.
-          has          %d keys at revision %d, the complete log up to index %d
+          has          %d keys at revision %d, its log up to index %d
           new cluster  %s
           old cluster  %s, kept in %s
           next         start %s, then add other members, each with an empty data.dir; never start a\

@@ -84,7 +84,13 @@ public final class ClusterRecovery {
             LogCheck check = new LogCheck(directory, old);
             Optional<ConcordException.OpenFailed> damage =
                     check.refusal(identity.map(it -> it.promises(old)).orElse(Promises.NONE));
-            check.repair(observer);
+            damage.ifPresent(it ->
+                    System.getLogger("concord.raft")
+                            .log(
+                                    System.Logger.Level.WARNING,
+                                    "A recovery keeps only what is left of this member. A start would fail: {0}",
+                                    it.getMessage()));
+            check.repair(damage.isEmpty() ? observer : event -> {}); // it would blame a crash
             long entryMaxBytes =
                     RatisConfiguration.entryMaxBytes(directory.withStoredLimits(settings));
             new PartialLog(directory, old, node, entryMaxBytes).refuse();

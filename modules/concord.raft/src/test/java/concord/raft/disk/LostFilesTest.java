@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.BackupDownload;
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
@@ -70,6 +71,9 @@ class LostFilesTest {
                                     () -> concord.store().put("c", Value.of(3)))
                             .toString();
             assertTrue(why.contains("deleted or replaced"), why);
+            assertTrue(
+                    concord.store().reading(Consistency.EVENTUAL).get("b").isPresent(),
+                    "it is live");
             assertEquals(2, concord.backups().create().keys());
             try (BackupDownload download = concord.backups().download();
                     Concord other = Concord.inMemory()) {
