@@ -223,6 +223,12 @@ final class ClusterMode implements RaftMode {
                 Math.max(synced, endAtStart.index()), Math.max(raft.term(), endAtStart.term()));
     }
 
+    /// The last entry that is known to be committed. Ratis forgets that at a restart.
+    long committed() {
+        return Math.max(
+                raft.committedIndex(), Math.max(promisedIndex(), appliedConfiguration.get()));
+    }
+
     private long promisedIndex() {
         return parts.identity.index();
     }

@@ -108,7 +108,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                         problem.orElse(""),
                         watchdog.isStalled(),
                         watchdog.latencyMillis(),
-                        committed());
+                        mode.committed());
         Handshake plain = mode.view.id().isEmpty() ? mode.participant.handshake() : asMember();
         Handshake own =
                 plain.with(
@@ -119,11 +119,6 @@ final class PeerRequestHandler implements PeerService.Handler {
         return parts.hasAutopilot
                 ? own.withAutopilot(parts.settings.get(ClusterSettings.ZONE))
                 : own;
-    }
-
-    /// Ratis forgets its commit index at a restart.
-    private long committed() {
-        return Math.max(mode.status.committedIndex(), parts.identity.index());
     }
 
     private Handshake asMember() {
@@ -139,7 +134,7 @@ final class PeerRequestHandler implements PeerService.Handler {
                 "",
                 members,
                 now.map(RaftConfiguration::getLogEntryIndex)
-                        .filter(index -> index <= committed())
+                        .filter(index -> index <= mode.committed())
                         .orElse(Handshake.NOWHERE));
     }
 
