@@ -38,6 +38,6 @@ public enum Damage {
                 }
             }
         }
-        disk.provide(file, bytes);
+        disk.overwrite(file, bytes);
     }
 }

@@ -133,13 +133,25 @@ public final class Disk {
         return Objects.requireNonNull(find(file)).content.clone();
     }
 
-    /// Deletes a file for good. It still counts as synced, as on a disk that is lost later.
+    /// Deletes a file for good.
     public void unlink(Path file) {
-        Inode directory = Objects.requireNonNull(find(file.resolve("..")));
-        root.children.put(
-                "unlinked-" + root.children.size(),
-                Objects.requireNonNull(
-                        directory.children.remove(String.valueOf(file.getFileName()))));
+        remember(Objects.requireNonNull(find(file)));
+        Objects.requireNonNull(find(file.resolve("..")))
+                .children
+                .remove(String.valueOf(file.getFileName()));
+    }
+
+    /// Gives a file other content for good.
+    public void overwrite(Path file, byte[] content) {
+        Inode before = new Inode(false);
+        before.copy(Objects.requireNonNull(find(file)));
+        remember(before);
+        provide(file, content);
+    }
+
+    /// A lost file still counts as synced, as on a disk that is lost after an acknowledgement.
+    private void remember(Inode lost) {
+        root.children.put("unlinked-" + root.children.size(), lost);
     }
 
     public boolean has(Path path) {

@@ -245,7 +245,7 @@ final class WrongDisks {
                                 .map(it -> it.disk));
         if (earlier.isPresent() && dice.oneIn(2)) {
             world.timeline.note(host + " gets an earlier " + file);
-            host.disk.provide(file, earlier.get().read(file));
+            host.disk.overwrite(file, earlier.get().read(file));
         } else {
             Damage damage = dice.oneOf(List.of(Damage.values()));
             world.timeline.note(damage + " at " + host + ": " + file);
