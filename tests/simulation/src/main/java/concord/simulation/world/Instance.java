@@ -32,6 +32,9 @@ final class Instance implements Observer {
     private @Nullable Concord member;
     RaftServer.@Nullable Division raft;
 
+    /// The first entry that its latest truncation replaces.
+    long truncatedFrom = -1;
+
     Instance(Host host) {
         this.host = host;
         this.world = host.world;
@@ -48,6 +51,16 @@ final class Instance implements Observer {
     Optional<RaftServer.Division> server() {
         return Optional.ofNullable(raft)
                 .filter(it -> it.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING);
+    }
+
+    /// The last synced entry that no leader is about to replace, or -1.
+    long synced() {
+        return server().map(RaftServer.Division::getRaftLog)
+                .map(log ->
+                        log.getLastCommittedIndex() >= truncatedFrom
+                                ? log.getFlushIndex()
+                                : Math.min(log.getFlushIndex(), truncatedFrom - 1))
+                .orElse(-1L);
     }
 
     boolean leads() {

@@ -153,6 +153,7 @@ public final class Probes {
     public static void truncates(RaftLog log, long index) {
         world().timeline.note("truncates its log from index " + index);
         world().timeline.reach(RareState.LOG_TRUNCATED);
+        Host.current().running().ifPresent(it -> it.truncatedFrom = index);
         if (Stream.of(log.getEntries(index, Long.MAX_VALUE))
                 .anyMatch(it ->
                         it.getLogEntryBodyCase()

@@ -230,7 +230,7 @@ final class WrongDisks {
                 || (world.kind == World.Kind.AUTOPILOT && !world.canSpare(host))) {
             return;
         }
-        long synced = run.server().map(it -> it.getRaftLog().getFlushIndex()).orElse(-1L);
+        long synced = run.synced();
         boolean isNeeded = !world.canSpare(host);
         host.kill();
         host.disk.flush();
