@@ -48,7 +48,7 @@ public final class FaultyNetwork implements Surroundings.Wire {
             link = link(from, to);
             link.take(delivery);
         }
-        link.deliver();
+        link.deliverOwn(delivery);
     }
 
     /// Returns the wire for a new incarnation of a member. Once that incarnation is killed, its
@@ -224,16 +224,37 @@ public final class FaultyNetwork implements Surroundings.Wire {
         /// Delivers all due messages. If another thread is already delivering, it takes these too,
         /// which preserves order.
         void deliver() {
+            deliverFrom(next(true));
+        }
+
+        /// Leaves all other messages to a new thread. A member may send under its lock, and their
+        /// receiver may take its own.
+        @SuppressWarnings("ReferenceEquality") // a message is its identity
+        void deliverOwn(Runnable own) {
             @Nullable Runnable next = next(true);
-            while (next != null) {
-                try {
-                    next.run();
-                } catch (RuntimeException e) {
-                    // A receiver's exception must not propagate to the sender.
-                    Thread current = Thread.currentThread();
-                    current.getUncaughtExceptionHandler().uncaughtException(current, e);
-                }
+            if (next == own) {
+                run(own);
                 next = next(false);
+            }
+            @Nullable Runnable rest = next;
+            if (rest != null) {
+                Thread.ofPlatform().daemon().start(() -> deliverFrom(rest));
+            }
+        }
+
+        private void deliverFrom(@Nullable Runnable first) {
+            for (@Nullable Runnable next = first; next != null; next = next(false)) {
+                run(next);
+            }
+        }
+
+        private static void run(Runnable delivery) {
+            try {
+                delivery.run();
+            } catch (RuntimeException e) {
+                // A receiver's exception must not propagate to the sender.
+                Thread current = Thread.currentThread();
+                current.getUncaughtExceptionHandler().uncaughtException(current, e);
             }
         }
 

@@ -2,6 +2,7 @@ package concord.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -204,5 +206,15 @@ class FaultyNetworkTest {
             Await.until("all are there, -Dseed=" + seed, () -> messages.size() == all.size());
             assertEquals(all, messages, "-Dseed=" + seed);
         }
+    }
+
+    /// A member sends under its lock, and would deadlock with the receiver of another's message.
+    @Test
+    void aSenderDeliversNoMessageButItsOwn() {
+        FaultyNetwork own = new FaultyNetwork();
+        CompletableFuture<Thread> second = new CompletableFuture<>();
+        own.carry(
+                "a", "b", () -> own.carry("a", "b", () -> second.complete(Thread.currentThread())));
+        assertNotEquals(Thread.currentThread(), second.join());
     }
 }
