@@ -205,7 +205,8 @@ final class Instance implements Observer {
     private void refused() {
         if (host.wrong instanceof WrongDisk.Damaged damaged) {
             world.timeline.reach(RareState.DAMAGE_REFUSED);
-            if (damaged.intact() instanceof Disk intact) {
+            Disk intact = damaged.intact();
+            if (intact != null) {
                 host.disk.restore(intact);
                 host.wrong = null;
                 return;
