@@ -14,6 +14,8 @@ import concord.core.Settings;
 import concord.core.Value;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -85,6 +87,22 @@ class RestoredClusterTest {
         assertEquals(Value.of("saved"), value(start(founder).getFirst()));
         late.close();
         assertWaits(restore(2), "m0 is in a cluster that already had a member m2");
+    }
+
+    /// The note is that of a member which was cut off just after its choice.
+    @Test
+    void aMemberGivesUpAnIdThatNoMajorityHasLearned() throws IOException {
+        Settings cutOff = restore(0);
+        assertWaits(cutOff, "to agree on their cluster");
+        Path note = cutOff.get(Settings.DATA_DIR).resolve("reunion");
+        String chosen = "\"entered\":\"" + UUID.randomUUID() + "\"";
+        Files.writeString(note, Files.readString(note).replace("\"entered\":\"\"", chosen));
+        assertTrue(Files.readString(note).contains(chosen));
+        assertWaits(cutOff, "to agree on their cluster");
+
+        start(restore(1), restore(2)).getFirst().store().put("key", Value.of("next"));
+
+        assertEquals(Value.of("next"), value(start(cutOff).getFirst()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.RestoredDirectory;
 import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
 import concord.raft.message.Message;
 import concord.raft.message.Reply;
 import concord.raft.message.Reply.Backing;
@@ -17,6 +18,7 @@ import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -36,8 +38,10 @@ import java.util.stream.Stream;
 /// Each waiting member backs one of them, and the one that a majority backs chooses a random id. A
 /// later member enters only after a majority has stored its ticket. Two majorities overlap, so each
 /// name enters once: a member that is restored again never returns to the cluster that it has voted
-/// in. A directory enters one cluster, and Raft still needs a majority of all members, so lost
-/// backing can at worst strand a founder.
+/// in.
+///
+/// Backing can be lost, so two members may choose. A member therefore starts Raft only with an id
+/// that a majority has stored, and until then gives up its own for such an id.
 public final class RestoreBootstrap {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
@@ -87,45 +91,68 @@ public final class RestoreBootstrap {
         }
         List<Peer> members = RestoredDirectory.members(directory.group(stored));
         int majority = members.size() / 2 + 1;
-        while (own.isWaiting()) {
+        while (true) {
             Set<Endpoint> places = new HashSet<>(discovery.endpoints());
             members.forEach(it -> places.add(it.address()));
             places.addAll(learned);
             places.remove(self.address());
-            step(places, majority);
-            if (own.isWaiting()) {
-                waiting.say(
-                        ("Waiting for %s of the %s restored members to agree on their cluster.%s"
-                                        + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory. If it has lost its majority, use concord cluster recover.")
-                                .formatted(majority, members.size(), String.join("", obstacles)));
-                waiting.pause(PAUSE);
+            List<Backing> replies = ask(places, "");
+            List<RestoreState> chosen =
+                    replies.stream().map(Backing::from).filter(it -> !it.isWaiting()).toList();
+            follow(chosen, places, majority);
+            if (isAgreed(chosen, places, majority)) {
+                break;
+            } else if (own.isWaiting()) {
+                choose(replies, majority);
             }
+            waiting.say(
+                    ("Waiting for %s of the %s restored members to agree on their cluster.%s"
+                                    + " Restore and start them all. If the cluster already runs, remove this member there and add it with an empty directory. If it has lost its majority, use concord cluster recover.")
+                            .formatted(majority, members.size(), String.join("", obstacles)));
+            waiting.pause(PAUSE);
         }
         ClusterId id = ClusterId.parse(own.cluster());
         RestoredDirectory.install(directory, id);
         return id;
     }
 
-    private void step(Set<Endpoint> places, int majority) throws IOException {
-        List<Backing> replies = ask(places, "");
-        List<RestoreState> entered =
-                replies.stream().map(Backing::from).filter(it -> !it.isWaiting()).toList();
-        for (RestoreState other : entered) {
+    /// Takes the id of another member, if this one may enter its cluster.
+    private void follow(List<RestoreState> chosen, Set<Endpoint> places, int majority)
+            throws IOException {
+        for (RestoreState other : chosen) {
             String id = other.cluster();
+            if (id.equals(own.cluster())) {
+                continue;
+            }
             boolean isFounder = other.knows(own) && other.founders().contains(self.id());
-            boolean runs =
-                    entered.stream().filter(it -> it.cluster().equals(id)).count() >= majority;
-            if (isFounder || (runs && enlist(places, id) >= majority)) {
+            if (count(chosen, id) >= majority
+                    ? isFounder || enlist(places, id) >= majority
+                    : isFounder && own.isWaiting()) {
                 keep(own.following(other.with(own)));
                 return;
             }
         }
-        if (!entered.isEmpty()) {
-            ProbeResults.take(places, List.of(), links, CALL_LIMIT)
-                    .answers()
-                    .values()
-                    .forEach(other -> other.members().forEach(it -> learned.add(it.address())));
+    }
+
+    /// Whether a majority has stored this member's id. One that runs with it has seen that.
+    private boolean isAgreed(List<RestoreState> chosen, Set<Endpoint> places, int majority) {
+        if (chosen.isEmpty()) {
+            return false;
+        } else if (1 + count(chosen, own.cluster()) >= majority) {
+            return true;
         }
+        Collection<Handshake> running =
+                ProbeResults.take(places, List.of(), links, CALL_LIMIT).answers().values();
+        running.forEach(other -> other.members().forEach(it -> learned.add(it.address())));
+        return !own.isWaiting()
+                && running.stream().anyMatch(it -> it.cluster().equals(own.cluster()));
+    }
+
+    private static long count(List<RestoreState> members, String cluster) {
+        return members.stream().filter(it -> it.cluster().equals(cluster)).count();
+    }
+
+    private void choose(List<Backing> replies, int majority) throws IOException {
         List<Backing> free = replies.stream().filter(it -> it.from().isWaiting()).toList();
         back(free);
         long backers = 1 + free.stream().filter(it -> it.backed().equals(backed)).count();
@@ -204,7 +231,7 @@ public final class RestoreBootstrap {
         return new Backing(own, backed);
     }
 
-    private void keep(RestoreState next) throws IOException {
+    private synchronized void keep(RestoreState next) throws IOException {
         RestoredDirectory.keepNote(directory, next.json());
         own = next;
     }

@@ -49,11 +49,6 @@ public final class RaftInvariants {
         this.timeline = timeline;
     }
 
-    /// Whether a member has another cluster id than the one that has had a leader.
-    public boolean isOutside(RaftServer.Division server) {
-        return cluster != null && !cluster.equals(server.getMemberId().getGroupId());
-    }
-
     /// The index of the last committed entry, or -1.
     public long committedIndex() {
         return lastCommit == null ? -1 : lastCommit.entry.getIndex();

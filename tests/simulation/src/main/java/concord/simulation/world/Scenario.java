@@ -100,28 +100,9 @@ final class Scenario {
                         "liveness, since a change raced with the loss of a disk and no majority is left");
                 return;
             }
-            giveUpStrandedFounders();
+
             requireTime("no service after the faults have ended: " + String.join("; ", waiting));
             tick();
-        }
-    }
-
-    /// A restored member may choose a cluster id that the others never learn. The manual says to
-    /// rebuild it.
-    private void giveUpStrandedFounders() {
-        for (Host host : world.hosts) {
-            if (disaster.hasStruck()
-                    && host.isFounder
-                    && !host.hasEntries
-                    && World.now() > World.FAULTS_END + RECOVERY_LIMIT / 2
-                    && host.running()
-                            .flatMap(Instance::server)
-                            .filter(world.era.raft()::isOutside)
-                            .isPresent()) {
-                world.timeline.skip(
-                        "liveness of a restored member, whose cluster id the others never learned");
-                host.replaceDisk();
-            }
         }
     }
 
