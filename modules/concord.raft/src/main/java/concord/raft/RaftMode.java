@@ -89,7 +89,7 @@ interface RaftMode extends AutoCloseable {
 
     /// Waits until the others have a majority without this member, which has closed.
     ///
-    /// @return false if there are none, or `goesOn` has ended the wait
+    /// @return false if it has no other members, or `goesOn` has ended the wait
     default boolean awaitOthers(BooleanSupplier goesOn) {
         return false;
     }

@@ -65,22 +65,26 @@ public final class LogCheck {
         }
     }
 
-    /// Repairs what a crash has left, for a recovery. The log may have lost its end.
+    /// Repairs what a crash has left, and accepts a log that has lost its end. A recovery needs
+    /// only this.
     ///
-    /// @throws ConcordException.OpenFailed if it is damaged before that
+    /// @throws ConcordException.OpenFailed if the log is damaged before its end
     public void repair(Observer observer) throws IOException {
-        for (Segment segment : Segments.in(current).all().reversed().stream().limit(1).toList()) {
-            long last =
-                    segment.isOpen()
-                            ? Segment.OPEN
-                            : scan(segment, SyncedIndex.UNKNOWN).last().getIndex();
-            if (last < segment.first()) {
-                Files.delete(segment.path());
-            } else if (last < segment.last()) {
-                segment.closeAt(last); // Ratis truncates a segment first, and then renames it
-            }
+        List<Segment> all = Segments.in(current).all();
+        if (!all.isEmpty() && !all.getLast().isOpen()) {
+            finishTruncation(all.getLast());
         }
         TailRepair.repair(current, directory.repaired(), observer);
+    }
+
+    /// Ratis shortens a closed segment first, and then renames it.
+    private static void finishTruncation(Segment segment) throws IOException {
+        long last = scan(segment, SyncedIndex.UNKNOWN).last().getIndex();
+        if (last < segment.first()) {
+            Files.delete(segment.path());
+        } else if (last < segment.last()) {
+            segment.closeAt(last);
+        }
     }
 
     private End check(Promises promised, SyncedIndex.Note synced) throws IOException {

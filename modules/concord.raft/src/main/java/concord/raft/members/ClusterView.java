@@ -116,12 +116,9 @@ public final class ClusterView {
 
     /// Whether a handshake is that of this cluster's member of some name.
     boolean isFrom(String member, Handshake other) {
-        String directory = directoryOf(member);
         return other.node().equals(member)
                 && other.cluster().equals(id)
-                && (directory.isEmpty()
-                        || other.directory().isEmpty()
-                        || directory.equals(other.directory()));
+                && Peer.mayBeOne(directoryOf(member), other.directory());
     }
 
     /// A member's directory in the newest configuration; empty if that has none.

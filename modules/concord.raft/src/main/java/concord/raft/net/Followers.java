@@ -28,7 +28,7 @@ public final class Followers {
     /// The last entry that a follower has acknowledged to this member, in the term of its latest
     /// leadership.
     ///
-    /// @param index -1 if there is none
+    /// @param index -1 before the first acknowledgement
     public record Acknowledged(long term, long index) {}
 
     /// What a follower has acknowledged.

@@ -59,9 +59,14 @@ public record Peer(String id, Endpoint address, String directory) {
         return new Peer(id, address, known);
     }
 
-    /// Whether it may have this directory. One that is not known matches any.
-    public boolean matches(String other) {
+    /// Whether two ids may be those of one directory. One that is not known matches any.
+    public static boolean mayBeOne(String directory, String other) {
         return directory.isEmpty() || other.isEmpty() || directory.equals(other);
+    }
+
+    /// Whether it may have this directory.
+    public boolean matches(String other) {
+        return mayBeOne(directory, other);
     }
 
     /// Whether both may describe one process.
