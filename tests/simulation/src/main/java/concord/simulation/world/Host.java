@@ -80,8 +80,9 @@ final class Host {
         return Optional.ofNullable(instance);
     }
 
+    /// A member can do without the file, once it has a log.
     boolean hasJoined() {
-        return disk.has(DATA.resolve("cluster"));
+        return hasEntries || disk.has(DATA.resolve("cluster"));
     }
 
     boolean hasDataOf(String member) {
