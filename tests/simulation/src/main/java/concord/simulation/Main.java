@@ -2,6 +2,8 @@ package concord.simulation;
 
 import concord.simulation.weave.Bug;
 import concord.simulation.weave.JdkPatch;
+import concord.simulation.weave.MutantSwitch;
+import concord.simulation.weave.Mutants;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -9,8 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,6 +62,20 @@ public final class Main implements Callable<Integer> {
 
     @Option(names = "--bug", description = "Plant a bug: ${COMPLETION-CANDIDATES}.")
     private Bug bug = Bug.NONE;
+
+    @Option(
+            names = "--mutants",
+            paramLabel = "FROM..TO",
+            split = ",",
+            description =
+                    "After the seeds, try these mutants of a sample on the seeds that reach them.")
+    private List<Seeds> mutantRanges = new ArrayList<>();
+
+    @Option(names = "--sample", description = "The seed that orders the mutants. Default: 1.")
+    private long sample = 1;
+
+    @Option(names = "--tries", description = "The most seeds for one mutant. Default: 50.")
+    private int tries = 50;
 
     @Option(
             names = "--timeline",
@@ -121,29 +136,42 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (workers < 1 || minutes < 1) {
-            err.println("--workers and --minutes must be at least 1.");
+        if (workers < 1 || minutes < 1 || tries < 1) {
+            err.println("--workers, --minutes and --tries must be at least 1.");
+            return CommandLine.ExitCode.USAGE;
+        }
+        List<Integer> numbers =
+                mutantRanges.stream()
+                        .flatMap(it ->
+                                LongStream.range(0, it.count())
+                                        .mapToObj(
+                                                at -> Math.clamp(it.at(at), 0, Integer.MAX_VALUE)))
+                        .toList();
+        Mutants mutants = Mutants.sample(sample, numbers);
+        if (!mutants.byNumber().keySet().containsAll(numbers)) {
+            err.println("--mutants must be from 1 to " + Mutants.all(sample).size() + ".");
             return CommandLine.ExitCode.USAGE;
         }
         Path patch = Files.createTempDirectory("concord-simulation");
         try {
             List<String> options = new ArrayList<>(JdkPatch.write(patch));
             options.add("-Dsimulation.debug=" + debugs);
-            if (isFresh || seeds.count() < WARM_SEEDS) {
+            if (isFresh || seeds.count() + (long) numbers.size() * tries < WARM_SEEDS) {
                 options.addAll(
                         List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
             }
             options.addAll(jvmOptions);
-            Summary summary = new Summary(this::print);
-            AtomicLong begun = new AtomicLong();
-            Stream.generate(() ->
-                            CompletableFuture.runAsync(
-                                    () -> work(options, begun, summary),
-                                    Thread.ofPlatform()::start))
-                    .limit(workers)
-                    .toList()
-                    .forEach(CompletableFuture::join);
-            return summary.finish(err) ? 0 : 1;
+            List<String> arguments =
+                    Stream.concat(Stream.of(bug.name(), sample), numbers.stream())
+                            .map(String::valueOf)
+                            .toList();
+            try (Workers all =
+                    new Workers(
+                            Stream.generate(() -> new WorkerProcess(options, arguments))
+                                    .limit(workers)
+                                    .toList())) {
+                return simulate(all, mutants) ? 0 : 1;
+            }
         } finally {
             try (Stream<Path> files = Files.walk(patch)) {
                 for (Path file : files.toList().reversed()) {
@@ -153,20 +181,34 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private void work(List<String> options, AtomicLong begun, Summary summary) {
-        try (WorkerProcess worker = new WorkerProcess(options, bug)) {
-            while (summary.elapsed().toMinutes() < minutes
-                    && !(failsFast && summary.hasFailures())) {
-                long position = begun.getAndIncrement();
-                if (position >= seeds.count()) {
-                    return;
-                }
-                summary.add(position, worker.run(seeds.at(position)));
-                if (isFresh) {
-                    worker.close();
-                }
-            }
+    private boolean simulate(Workers all, Mutants mutants) {
+        Summary summary = new Summary(this::print);
+        MutationRun mutation = new MutationRun(mutants, tries);
+        all.run(
+                seeds.count(),
+                () ->
+                        summary.elapsed().toMinutes() < minutes
+                                && !(failsFast && summary.hasFailures()),
+                (worker, position) -> {
+                    Outcome outcome = worker.run(seeds.at(position), MutantSwitch.NONE);
+                    summary.add(position, outcome);
+                    mutation.add(outcome);
+                    if (isFresh) {
+                        worker.close();
+                    }
+                });
+        boolean isClean = summary.finish(err);
+        if (!mutantRanges.isEmpty()) {
+            mutation.run(
+                    all,
+                    out,
+                    err,
+                    it ->
+                            it.timeline().stream()
+                                    .filter(_ -> printsTimelines)
+                                    .forEach(err::println));
         }
+        return isClean;
     }
 
     private void print(Outcome outcome) {

@@ -1,6 +1,7 @@
 package concord.simulation;
 
 import java.io.Serializable;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 
@@ -10,6 +11,7 @@ import java.util.Set;
 /// @param millis its virtual duration
 /// @param failure the broken invariant; empty if there is none
 /// @param unchecked the checks that this seed did not allow, with the reason
+/// @param mutants the numbers of the mutants that it has reached
 public record Outcome(
         long seed,
         long trace,
@@ -17,6 +19,7 @@ public record Outcome(
         String failure,
         Set<RareState> reached,
         Set<String> unchecked,
+        BitSet mutants,
         List<String> timeline)
         implements Serializable {
 

@@ -20,6 +20,11 @@ public enum RareState {
     ADDRESS_CHANGED,
     SEAT_TAKEN,
     LOCK_LOST,
+    DEEP_QUEUE,
+    WATCH_RESUMED,
+    WATCH_COMPACTED,
+    FOUND_BY_INDEX,
+    STOPPED_BY_FAILED_SYNC,
     SERVED_WITHOUT_A_MACHINE,
     PREDECESSOR_RETURNED,
     COPY_RETURNED,
@@ -29,7 +34,8 @@ public enum RareState {
     DIRECTORY_SET_ASIDE,
     RECOVERY_BESIDE_A_MEMBER,
     RECOVERED,
-    RESTORED;
+    RESTORED,
+    RESTORED_WHILE_RUNNING;
 
     @Override
     public String toString() {

@@ -2,6 +2,8 @@ package concord.simulation;
 
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.weave.Bug;
+import concord.simulation.weave.MutantSwitch;
+import concord.simulation.weave.Mutants;
 import concord.simulation.weave.ProgramLoader;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,17 +15,22 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/// The main class of a JVM that simulates. It reads seeds, and writes their outcomes.
+/// The main class of a JVM that simulates. It reads seeds, each with a mutant to turn on, and
+/// writes their outcomes.
 final class Worker {
 
     private static final Duration STEP_LIMIT = Duration.ofSeconds(30);
 
     private Worker() {}
 
-    /// @param arguments the bug to plant
+    /// @param arguments the bug to plant, the seed of the sample of mutants, and their numbers
     @SuppressWarnings("unchecked") // the class is in another loader, and cannot be named here
     static void main(String[] arguments) throws IOException, ReflectiveOperationException {
-        ClassLoader loader = new ProgramLoader(Bug.valueOf(arguments[0]));
+        Mutants mutants =
+                Mutants.sample(
+                        Long.parseLong(arguments[1]),
+                        Stream.of(arguments).skip(2).map(Integer::valueOf).toList());
+        ClassLoader loader = new ProgramLoader(Bug.valueOf(arguments[0]), mutants);
         Thread.currentThread().setContextClassLoader(loader);
         var simulation =
                 (LongFunction<Outcome>)
@@ -35,6 +42,7 @@ final class Worker {
         var outcomes = new ObjectOutputStream(System.out);
         outcomes.flush();
         for (String seed = seeds.readLine(); seed != null; seed = seeds.readLine()) {
+            MutantSwitch.turnOn(Integer.parseInt(seeds.readLine()));
             outcomes.writeObject(simulation.apply(Long.parseLong(seed)));
             outcomes.writeBoolean(isWornOut());
             outcomes.reset();

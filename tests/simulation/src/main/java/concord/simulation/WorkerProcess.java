@@ -1,10 +1,10 @@
 package concord.simulation;
 
-import concord.simulation.weave.Bug;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -54,19 +54,17 @@ final class WorkerProcess implements AutoCloseable {
     private final List<String> command = new ArrayList<>();
     private @Nullable Running running;
 
-    WorkerProcess(List<String> options, Bug bug) {
+    /// @param arguments those of the [Worker]
+    WorkerProcess(List<String> options, List<String> arguments) {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.addAll(options);
         command.addAll(
-                List.of(
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Worker.class.getName(),
-                        bug.name()));
+                List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));
+        command.addAll(arguments);
     }
 
-    Outcome run(long seed) {
+    Outcome run(long seed, int mutant) {
         try {
             if (running == null) {
                 Process process =
@@ -75,7 +73,7 @@ final class WorkerProcess implements AutoCloseable {
                                 .start();
                 running = new Running(process, new ObjectInputStream(process.getInputStream()));
             }
-            running.process.outputWriter().append(seed + "\n").flush();
+            running.process.outputWriter().append(seed + "\n" + mutant + "\n").flush();
             Outcome outcome = (Outcome) running.outcomes.readObject();
             if (running.outcomes.readBoolean()) {
                 close();
@@ -90,6 +88,7 @@ final class WorkerProcess implements AutoCloseable {
                     "the simulating JVM has ended; see its output above (" + e + ")",
                     Set.of(),
                     Set.of(),
+                    new BitSet(),
                     List.of());
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,10 @@ class SummaryTest {
         Summary summary = new Summary(_ -> {});
         LongStream.range(0, seeds)
                 .forEach(it ->
-                        summary.add(it, new Outcome(it, 0, 0, "", reached, Set.of(), List.of())));
+                        summary.add(
+                                it,
+                                new Outcome(
+                                        it, 0, 0, "", reached, Set.of(), new BitSet(), List.of())));
         return summary.finish(new PrintWriter(Writer.nullWriter()));
     }
 

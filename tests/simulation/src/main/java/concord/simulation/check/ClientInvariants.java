@@ -1,25 +1,31 @@
 package concord.simulation.check;
 
 import concord.core.Store;
+import concord.simulation.kernel.Scheduler;
 import concord.testkit.Findings;
 import concord.testkit.Histories;
 import concord.testkit.History;
 import concord.testkit.HistoryClient;
-import concord.testkit.WatchCheck;
-import concord.testkit.WatchLog;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
 
-/// What the clients of one cluster must see: linearizable calls, complete watches, and one holder
-/// of the lock at a time.
+/// What the clients of one cluster must see, judged by their calls alone: linearizable registers,
+/// and counters, barriers and rate limits that keep their word.
 public final class ClientInvariants {
 
     private final Timeline timeline;
     private final History history = new History();
-    private final List<WatchLog> watches = new ArrayList<>();
+    private final Map<String, Integer> arrivals = new HashMap<>();
+    private final List<Long> sums = new ArrayList<>();
+
+    /// When the calls began that the rate limiter has allowed.
+    private final List<Long> allowedNanos = new ArrayList<>();
+
     private int clients;
-    private long newestToken;
+    private boolean mayGoBack;
     private boolean hasTimeJumped;
 
     public ClientInvariants(Timeline timeline) {
@@ -30,37 +36,58 @@ public final class ClientInvariants {
         return new HistoryClient(history, ++clients, store);
     }
 
-    public WatchLog newWatch(String name) {
-        watches.add(new WatchLog(name + "/" + watches.size()));
-        return watches.getLast();
+    /// A restore undoes writes, so only the [Replay] can judge the calls from here on.
+    public void restores() {
+        check();
+        mayGoBack = true;
     }
 
-    /// A leader has had to take the log time from its wall clock, which was ahead and so ends locks
-    /// early.
+    public boolean isRestoring() {
+        return mayGoBack;
+    }
+
     public void timeJumps() {
         hasTimeJumped = true;
     }
 
-    /// Asks a holder whether it holds the lock, which it must not once a later one has said so.
-    public boolean holds(long token, BooleanSupplier isHeld) {
-        long newest = newestToken;
-        if (!isHeld.getAsBoolean()) {
-
-            return false;
-        }
-        if (token < newest && hasTimeJumped) {
-            timeline.skip(
-                    "one holder, since the log time had to come from a wall clock that was ahead");
-        } else if (token < newest) {
-            timeline.fail("the lock has two holders, with the tokens " + token + " and " + newest);
-        }
-        newestToken = Math.max(newestToken, token);
-        return true;
+    /// Records that a process calls a barrier, or adds 1 to a counter.
+    public void arrives(String name) {
+        arrivals.merge(name, 1, Integer::sum);
     }
 
-    /// Checks all calls and watches so far.
+    public void passes(String barrier, int parties) {
+        if (arrivals.getOrDefault(barrier, 0) < parties) {
+            timeline.fail("barrier " + barrier + " opens for too few parties");
+        }
+    }
+
+    public void counted(String counter, long sum) {
+        if (sum > arrivals.getOrDefault(counter, 0) || (sums.contains(sum) && !mayGoBack)) {
+            timeline.fail("a counter gives " + sum + " after " + sums);
+        }
+        sums.add(sum);
+    }
+
+    /// Any span has at most a burst, and the calls that its length allows.
+    public void allowed(long beganNanos, int limit, Duration period) {
+        allowedNanos.add(beganNanos);
+        for (long since : allowedNanos) {
+            long calls = allowedNanos.stream().filter(it -> it >= since).count();
+            double periods = (double) (Scheduler.get().now() - since) / period.toNanos();
+            if (calls > limit * (1 + periods) + 1 && !mayGoBack && !hasTimeJumped) {
+                timeline.fail(
+                        "a rate limit of %d allows %d calls in %.2f periods"
+                                .formatted(limit, calls, periods));
+            }
+        }
+    }
+
+    /// Checks all calls of registers so far, against the model of the test kit.
     public void check() {
-        Findings findings = Histories.check(history).and(WatchCheck.check(watches, history));
+        if (mayGoBack) {
+            return;
+        }
+        Findings findings = Histories.check(history);
         findings.violations().forEach(timeline::fail);
         if (!findings.undecided().isEmpty()) {
             timeline.skip("the order of some calls, since the search was too large");

@@ -2,6 +2,7 @@ package concord.simulation.check;
 
 import concord.raft.server.Membership;
 import concord.simulation.RareState;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class Configurations {
     private final Timeline timeline;
     private final Set<String> formerMembers = new HashSet<>();
     private final Map<String, RaftConfiguration> proposed = new LinkedHashMap<>();
+    private final List<RaftConfiguration> everLogged = new ArrayList<>();
     private @Nullable RaftConfiguration committed;
 
     public Configurations(Timeline timeline) {
@@ -65,6 +67,7 @@ public final class Configurations {
         boolean isFirst =
                 isNew(members) && proposed.putIfAbsent(describe(members), members) == null;
         if (isFirst) {
+            everLogged.add(members);
             timeline.note("proposes " + describe(members));
         }
         return isFirst;
@@ -88,6 +91,7 @@ public final class Configurations {
         }
         formerMembers.addAll(before);
         committed = next;
+        everLogged.add(next);
         proposed.values().removeIf(it -> !isNew(it));
     }
 
@@ -121,5 +125,18 @@ public final class Configurations {
     /// Whether some members are a majority, whichever configuration comes into force.
     public boolean isMajority(Predicate<String> counts) {
         return possible().allMatch(it -> hasMajority(it, counts));
+    }
+
+    /// The index of the committed configuration, or -1.
+    long committedIndex() {
+        return committed == null ? -1 : committed.getLogEntryIndex();
+    }
+
+    /// Whether some members are a majority in any configuration from a committed one on.
+    boolean wasMajority(long sinceIndex, Predicate<String> counts) {
+        return sinceIndex < 0
+                || everLogged.stream()
+                        .anyMatch(it ->
+                                it.getLogEntryIndex() >= sinceIndex && hasMajority(it, counts));
     }
 }

@@ -20,8 +20,11 @@ public final class LogTime {
 
     private final Timeline timeline;
 
-    /// By how much log time was ahead when each entry was stamped.
-    private final Map<ByteBuffer, Double> leads = new HashMap<>();
+    /// @param lead by how much log time was ahead of the true time
+    private record Stamp(long nanos, double lead) {}
+
+    private final Map<ByteBuffer, Stamp> stamps = new HashMap<>();
+    private final Map<Long, Long> nanosByIndex = new HashMap<>();
 
     private double allowedLead = Double.POSITIVE_INFINITY;
 
@@ -34,15 +37,22 @@ public final class LogTime {
     }
 
     public void stamped(byte[] entry, long logTimeMillis) {
-        leads.put(ByteBuffer.wrap(entry), lead(logTimeMillis));
+        stamps.put(ByteBuffer.wrap(entry), new Stamp(Scheduler.get().now(), lead(logTimeMillis)));
+    }
+
+    /// The true time at which an entry was stamped. For one of an earlier cluster, it is now.
+    long stampNanos(long index) {
+        return nanosByIndex.getOrDefault(index, Scheduler.get().now());
     }
 
     public void applies(LogEntryProto entry) {
-        Double lead =
-                leads.remove(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-        if (lead == null) {
+        Stamp stamp =
+                stamps.remove(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+        if (stamp == null) {
             return;
         }
+        nanosByIndex.put(entry.getIndex(), stamp.nanos);
+        double lead = stamp.lead;
         if (lead > allowedLead + DRIFT_MILLIS) {
             timeline.fail(
                     "log time jumps ahead by "

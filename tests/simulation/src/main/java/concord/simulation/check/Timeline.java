@@ -3,6 +3,7 @@ package concord.simulation.check;
 import concord.simulation.Outcome;
 import concord.simulation.RareState;
 import concord.simulation.kernel.Scheduler;
+import concord.simulation.weave.MutantSwitch;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -62,6 +63,13 @@ public final class Timeline {
 
     public Outcome outcome(long seed, Scheduler ended) {
         return new Outcome(
-                seed, ended.trace(), ended.now() / 1_000_000, failure, reached, unchecked, lines);
+                seed,
+                ended.trace(),
+                ended.now() / 1_000_000,
+                failure,
+                reached,
+                unchecked,
+                MutantSwitch.reached(),
+                lines);
     }
 }

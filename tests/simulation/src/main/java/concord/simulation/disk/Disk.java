@@ -34,7 +34,9 @@ public final class Disk {
 
     private long hangsUntil;
     private long fullUntil;
+    private long failsUntil;
     private int refusedWrites;
+    private int failedSyncs;
 
     /// @param syncNanos the usual duration of a sync
     public Disk(long syncNanos) {
@@ -67,6 +69,15 @@ public final class Disk {
         fullUntil = Math.max(fullUntil, nanos);
     }
 
+    /// Some syncs fail before this time.
+    public void failSyncsUntil(long nanos) {
+        failsUntil = Math.max(failsUntil, nanos);
+    }
+
+    public int failedSyncs() {
+        return failedSyncs;
+    }
+
     /// How many writes have failed for lack of space.
     public int refusedWrites() {
         return refusedWrites;
@@ -97,6 +108,7 @@ public final class Disk {
         }
         node.content = content.clone();
         node.synced = content.clone();
+        node.dirty(0, content.length);
     }
 
     /// A copy of what a read returns now.
@@ -238,6 +250,7 @@ public final class Disk {
             file.content = Arrays.copyOf(file.content, at + count);
         }
         bytes.get(file.content, at, count);
+        file.dirty(at, count);
         return count;
     }
 
@@ -254,14 +267,19 @@ public final class Disk {
         }
     }
 
-    void sync(Inode file) {
+    void sync(Inode file) throws IOException {
         Scheduler scheduler = Scheduler.get();
         scheduler.stall(
                 syncNanos + scheduler.draw(scheduler.draw(100) == 0 ? 20 * syncNanos : syncNanos));
         while (scheduler.now() < hangsUntil) {
             scheduler.stall(hangsUntil - scheduler.now());
         }
-        file.synced = file.content.clone();
+        if (scheduler.now() < failsUntil && scheduler.draw(4) == 0) {
+            failedSyncs++;
+            file.failSync();
+            throw new IOException("Input/output error");
+        }
+        file.sync();
         uncommitted.clear();
     }
 }

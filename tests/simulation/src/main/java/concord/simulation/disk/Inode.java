@@ -4,9 +4,11 @@ import concord.simulation.kernel.JdkHooks;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// A file or a directory.
 final class Inode implements BasicFileAttributes {
@@ -22,8 +24,33 @@ final class Inode implements BasicFileAttributes {
 
     byte[] synced = content;
 
+    /// The sectors whose sync has failed. As in Linux, they count as clean until they are written
+    /// again.
+    private final BitSet dropped = new BitSet();
+
     Inode(boolean isDirectory) {
         this.isDirectory = isDirectory;
+    }
+
+    void dirty(int at, int bytes) {
+        dropped.clear(at / SECTOR_BYTES, Math.ceilDiv(at + bytes, SECTOR_BYTES));
+    }
+
+    void failSync() {
+        byte[] old = Arrays.copyOf(synced, content.length);
+        for (int at = 0; at < content.length; at += SECTOR_BYTES) {
+            int end = Math.min(at + SECTOR_BYTES, content.length);
+            dropped.set(at / SECTOR_BYTES, !Arrays.equals(old, at, end, content, at, end));
+        }
+    }
+
+    void sync() {
+        byte[] old = synced;
+        synced = content.clone();
+        dropped.stream()
+                .flatMap(it -> IntStream.range(it * SECTOR_BYTES, (it + 1) * SECTOR_BYTES))
+                .takeWhile(at -> at < synced.length)
+                .forEach(at -> synced[at] = at < old.length ? old[at] : 0);
     }
 
     /// The file has its old or its new length, and each sector its old or its new content.
@@ -38,19 +65,21 @@ final class Inode implements BasicFileAttributes {
                                     : Math.max(synced.length, content.length));
             int end = Math.min(left.length, content.length);
             for (int at = 0; at < end; at += SECTOR_BYTES) {
-                if (random.nextBoolean()) {
+                if (random.nextBoolean() && !dropped.get(at / SECTOR_BYTES)) {
                     System.arraycopy(content, at, left, at, Math.min(SECTOR_BYTES, end - at));
                 }
             }
             synced = left;
             content = left.clone();
         }
+        dropped.clear();
     }
 
     /// Takes on what another has now, durably.
     void copy(Inode other) {
         content = other.content.clone();
         synced = other.content.clone();
+        dropped.clear();
         other.children.forEach((name, child) ->
                 children.computeIfAbsent(name, _ -> new Inode(child.isDirectory)).copy(child));
     }

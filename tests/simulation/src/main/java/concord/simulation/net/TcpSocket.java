@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
@@ -135,8 +136,10 @@ public final class TcpSocket extends AbstractChannel {
             buffer.remove();
         }
         TcpSocket other = Objects.requireNonNull(peer);
+        Map<String, Long> news = News.of(process).at(Scheduler.get().now());
         send(() -> {
             if (other.isOpen) {
+                News.of(other.process).hear(news);
                 other.incoming.add(bytes);
                 other.wake();
             } else {

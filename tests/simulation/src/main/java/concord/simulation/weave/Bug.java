@@ -1,12 +1,15 @@
 package concord.simulation.weave;
 
+import static concord.simulation.weave.ProgramRules.CORE;
 import static concord.simulation.weave.ProgramRules.RAFT;
 import static concord.simulation.weave.ProgramRules.RATIS;
 import static concord.simulation.weave.ProgramRules.SERVER;
 
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
@@ -49,7 +52,10 @@ public enum Bug {
     NO_SIGHTINGS,
     NO_OBJECTION,
     NO_INQUIRY,
-    UNDISCOVERED_MAJORITY;
+    UNDISCOVERED_MAJORITY,
+    SMALL_MAJORITY,
+    LEASE_FROM_REPLY,
+    SKIPPED_REVISION;
 
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
 
@@ -130,6 +136,39 @@ public enum Bug {
                                             "of",
                                             MethodTypeDesc.of(ConstantDescs.CD_List),
                                             true));
+            case SMALL_MAJORITY ->
+                    weaver.in(
+                            RAFT + "read/ReadBarrier\\$Electorate",
+                            (method, it) ->
+                                    method.endsWith(".needed") && it instanceof ReturnInstruction
+                                            ? code -> code.iconst_1().isub().with(it)
+                                            : null);
+            case LEASE_FROM_REPLY -> {
+                ClassDesc stopwatch = ClassDesc.ofInternalName(CORE + "recipe/Stopwatch");
+                weaver.in(
+                        CORE + "recipe/KeptLease",
+                        (method, it) ->
+                                method.endsWith(".isRenewed")
+                                                && it instanceof FieldInstruction field
+                                                && field.opcode() == Opcode.PUTFIELD
+                                        ? code ->
+                                                code.pop()
+                                                        .invokestatic(
+                                                                stopwatch,
+                                                                "start",
+                                                                MethodTypeDesc.of(stopwatch))
+                                                        .with(it)
+                                        : null);
+            }
+            case SKIPPED_REVISION ->
+                    weaver.in(
+                            CORE + "watch/WatchDispatcher",
+                            (method, it) ->
+                                    method.endsWith(".look")
+                                                    && it instanceof InvokeInstruction call
+                                                    && call.name().equalsString("oldestRevision")
+                                            ? code -> code.with(it).lconst_1().ladd()
+                                            : null);
             case WALL_CLOCK_EXPIRY ->
                     weaver.returns(
                             RAFT + "apply/LogClock.now",

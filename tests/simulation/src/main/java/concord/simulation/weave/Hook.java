@@ -50,8 +50,14 @@ record Hook(ClassDesc owner, String name, List<MethodTypeDesc> overloads) {
     /// Calls it with the receiver and the arguments of the enclosing method, as far as it takes
     /// them.
     void callWithArguments(CodeBuilder code) {
+        callWithArguments(code, 0);
+    }
+
+    /// @param pushed the number of its arguments that are on the stack already
+    void callWithArguments(CodeBuilder code, int pushed) {
         int slot = 0;
-        for (ClassDesc parameter : overloads.getFirst().parameterList()) {
+        List<ClassDesc> parameters = overloads.getFirst().parameterList();
+        for (ClassDesc parameter : parameters.subList(pushed, parameters.size())) {
             TypeKind kind = TypeKind.from(parameter);
             code.loadLocal(kind, slot);
             slot += kind.slotSize();

@@ -6,8 +6,11 @@ public final class ProgramLoader extends ClassLoader {
 
     private final Weaver weaver = new Weaver(true);
 
-    public ProgramLoader(Bug bug) {
+    private final Mutants mutants;
+
+    public ProgramLoader(Bug bug, Mutants mutants) {
         super(getSystemClassLoader());
+        this.mutants = mutants;
         bug.plant(weaver);
         ProgramRules.addTo(weaver);
         setPackageAssertionStatus("concord", true);
@@ -19,7 +22,8 @@ public final class ProgramLoader extends ClassLoader {
         boolean isSimulator = name.startsWith("concord.simulation.");
         boolean isOwn =
                 isSimulator
-                        ? name.matches("concord\\.simulation\\.(check|disk|net|world)\\..*")
+                        ? name.matches(
+                                "concord\\.simulation\\.(check|client|disk|model|net|world)\\..*")
                         : name.startsWith("concord.") || name.startsWith("org.apache.ratis.");
         if (!isOwn) {
             return super.loadClass(name, resolve);
@@ -28,9 +32,11 @@ public final class ProgramLoader extends ClassLoader {
         if (loaded != null) {
             return loaded;
         }
+        String type = name.replace('.', '/');
         byte[] original =
-                Weaver.classFile(name.replace('.', '/'))
-                        .orElseThrow(() -> new ClassNotFoundException(name));
+                mutants.weave(
+                        type,
+                        Weaver.classFile(type).orElseThrow(() -> new ClassNotFoundException(name)));
         boolean isPure = isSimulator || name.contains(".proto.") || name.contains(".protobuf.");
         byte[] bytes = isPure ? original : weaver.weave(original).orElse(original);
         return defineClass(name, bytes, 0, bytes.length);

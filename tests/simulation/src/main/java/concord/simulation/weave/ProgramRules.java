@@ -9,6 +9,7 @@ import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
+import java.util.List;
 import java.util.Set;
 
 /// Everything in which the simulated program differs from the real one.
@@ -17,6 +18,7 @@ final class ProgramRules {
     static final String RATIS = "org/apache/ratis/";
     static final String SERVER = RATIS + "server/impl/";
     static final String RAFT = "concord/raft/";
+    static final String CORE = "concord/core/";
     private static final String GRPC = RATIS + "thirdparty/io/grpc/";
     private static final String NETTY = RATIS + "thirdparty/io/netty/";
 
@@ -35,6 +37,7 @@ final class ProgramRules {
         rules.sizes();
         rules.polls();
         rules.probes();
+        rules.storeProbes();
         rules.preemption();
     }
 
@@ -175,6 +178,37 @@ final class ProgramRules {
                                                 .equals("java/lang/AssertionError.<init>")
                                 ? code -> failed.call(code.with(call).dup())
                                 : null);
+    }
+
+    private void storeProbes() {
+        String hooks = "world/StoreProbes.";
+        String machine = CORE + "machine/StoreMachine";
+        weaver.after(RAFT + "apply/LogMachine.<init>", hooks + "follows");
+        weaver.before(machine + ".enter", hooks + "enters");
+        Hook answers = Hook.of(hooks + "answers");
+        weaver.in(
+                machine,
+                (_, it) ->
+                        it instanceof InvokeInstruction call
+                                        && Weaver.target(call)
+                                                .equals(CORE + "machine/Interpreter.apply")
+                                ? code -> answers.call(code.dup_x1().with(call).aload(0))
+                                : null);
+        weaver.after(machine + ".advance", hooks + "publishes");
+        weaver.afterWithResult(machine + ".restore", hooks + "loads");
+        weaver.after(CORE + "machine/Pending.<init>", hooks + "proposes");
+        weaver.before(CORE + "machine/Pending.fail", hooks + "fails");
+        weaver.afterWithResult(CORE + "store/Calls.withdraw", hooks + "withdraws");
+        weaver.before(RAFT + "read/AppliedIndex.advance", hooks + "advances");
+        for (String barrier : List.of("RaftEngine.barrier", "RaftEngine.awaitedBarrier")) {
+            weaver.before(RAFT + barrier, hooks + "reads");
+            weaver.afterWithResult(RAFT + barrier, hooks + "awaits");
+        }
+        weaver.after(CORE + "watch/Subscription.<init>", hooks + "watches");
+        weaver.afterWithResult(CORE + "watch/Subscription.await", hooks + "delivers");
+        weaver.afterWithResult(CORE + "watch/Subscription.passed", hooks + "passes");
+        weaver.after(CORE + "recipe/KeptLease.<init>", hooks + "keeps");
+        weaver.afterWithResult(CORE + "recipe/KeptLease.isHeld", hooks + "saysHeld");
     }
 
     private void preemption() {

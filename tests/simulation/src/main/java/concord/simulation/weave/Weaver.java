@@ -43,7 +43,7 @@ final class Weaver {
         @Nullable Code replace(String method, CodeElement instruction);
     }
 
-    private final ClassFile files =
+    static final ClassFile FILES =
             ClassFile.of(
                     ClassFile.ClassHierarchyResolverOption.of(
                             ClassHierarchyResolver.ofResourceParsing(
@@ -106,6 +106,13 @@ final class Weaver {
         exits.put(method, Hook.of(hook)::callWithArguments);
     }
 
+    /// Like [#after], for a hook that takes the result first.
+    void afterWithResult(String method, String hook) {
+        boolean isWide = TypeKind.from(find(method).methodTypeSymbol().returnType()).slotSize() > 1;
+        Hook after = Hook.of(hook);
+        exits.put(method, code -> after.callWithArguments(isWide ? code.dup2() : code.dup(), 1));
+    }
+
     /// Makes a method return at once, with the value that some code pushes.
     void returns(String method, Code value) {
         TypeKind result = TypeKind.from(find(method).methodTypeSymbol().returnType());
@@ -160,7 +167,7 @@ final class Weaver {
 
     /// Returns the new class file, unless no rule applies.
     Optional<byte[]> weave(byte[] original) {
-        ClassModel model = files.parse(original);
+        ClassModel model = FILES.parse(original);
         String type = model.thisClass().asInternalName();
         List<Rule> own =
                 rules.entrySet().stream()
@@ -175,7 +182,7 @@ final class Weaver {
             return Optional.empty();
         }
         return Optional.of(
-                files.transformClass(
+                FILES.transformClass(
                         model,
                         (out, part) -> {
                             if (part instanceof MethodModel method && changed.contains(method)) {

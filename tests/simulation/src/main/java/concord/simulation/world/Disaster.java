@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.offline.SnapshotFile;
 import concord.simulation.RareState;
+import concord.simulation.check.Era;
 import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
@@ -75,8 +76,9 @@ final class Disaster {
         hasStruck = true;
         world.timeline.note("DISASTER");
         world.hosts.forEach(Host::losePower);
-        world.era.clients().check();
-        world.era = new Era("second/", world.timeline);
+        world.era.clients.check();
+        world.era = new Era("second/", world.timeline, world.proposals);
+        world.workload.forget();
         world.nemesis.suspend(() -> {
             if (!(world.hosts.contains(last)
                     && last.hasOpened

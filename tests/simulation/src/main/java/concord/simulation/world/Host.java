@@ -41,6 +41,9 @@ final class Host {
     /// Its supervisor starts no instance before this time.
     long downUntil;
 
+    /// No line gets into its log before this time.
+    long logBlockedUntil;
+
     @Nullable Instance instance;
 
     /// Null while its disk is what its member left.
@@ -101,7 +104,7 @@ final class Host {
     }
 
     boolean isMember() {
-        return world.era.configurations().members().stream().anyMatch(this::hasDataOf);
+        return world.era.configurations.members().stream().anyMatch(this::hasDataOf);
     }
 
     SimulatedProcess newProcess() {

@@ -6,10 +6,13 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
+import concord.simulation.check.Replay;
+import concord.simulation.client.Application;
 import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -27,10 +30,17 @@ final class Instance implements Observer {
     final Host host;
     private final World world;
     private final int refusedWritesBefore;
+    private final int failedSyncsBefore;
     private final CompletableFuture<Runnable> stop = new CompletableFuture<>();
     private @Nullable Thread opening;
     private @Nullable Concord member;
     RaftServer.@Nullable Division raft;
+
+    Replay.@Nullable Member machine;
+    @Nullable Application application;
+
+    /// The last entry of any kind that it has applied.
+    long appliedIndex = -1;
 
     /// The first entry that its latest truncation replaces.
     long truncatedFrom = -1;
@@ -40,6 +50,7 @@ final class Instance implements Observer {
         this.world = host.world;
         this.process = host.newProcess();
         this.refusedWritesBefore = host.disk.refusedWrites();
+        this.failedSyncsBefore = host.disk.failedSyncs();
     }
 
     /// The member, from when it is open until it is told to stop.
@@ -61,6 +72,10 @@ final class Instance implements Observer {
                                 ? log.getFlushIndex()
                                 : Math.min(log.getFlushIndex(), truncatedFrom - 1))
                 .orElse(-1L);
+    }
+
+    long committedIndex() {
+        return server().map(it -> it.getRaftLog().getLastCommittedIndex()).orElse(-1L);
     }
 
     boolean leads() {
@@ -129,7 +144,8 @@ final class Instance implements Observer {
             if (host.wrong instanceof WrongDisk.Damaged) {
                 host.wrong = null;
             }
-            new Clients(world, this, opened).start();
+            application = new Application(surroundings(), opened);
+            application.start();
             stop.join();
         } catch (ConcordException e) {
             if (stop.isDone()) {
@@ -141,6 +157,18 @@ final class Instance implements Observer {
         world.timeline.note("exits");
         end(false);
         stop.join().run();
+    }
+
+    private Application.Surroundings surroundings() {
+        return new Application.Surroundings(
+                world.dice,
+                world.timeline,
+                world.era,
+                world.workload,
+                Objects.requireNonNull(machine),
+                () -> member().isPresent(),
+                World.FAULTS_END,
+                this::spawn);
     }
 
     /// Does what the image does at SIGTERM.
@@ -174,8 +202,8 @@ final class Instance implements Observer {
         }
     }
 
-    /// Only a full, lost or wrong disk, a wrong clock at a restore, its removal, or a new address
-    /// that the leader cannot reach may stop a member.
+    /// Only a full, failing, lost or wrong disk, a wrong clock at a restore, its removal, or a new
+    /// address that the leader cannot reach may stop a member.
     private void failed(String reason, Throwable cause) {
         world.timeline.note("stops: " + reason);
         host.downUntil = World.now() + 1_000 * World.MILLI;
@@ -184,6 +212,8 @@ final class Instance implements Observer {
             host.wallOffsetMillis = Nemesis.JUMP_MILLIS; // no backup is dated later
         } else if (host.disk.refusedWrites() > refusedWritesBefore) {
             world.timeline.reach(RareState.STOPPED_BY_FULL_DISK);
+        } else if (host.disk.failedSyncs() > failedSyncsBefore) {
+            world.timeline.reach(RareState.STOPPED_BY_FAILED_SYNC);
         } else if (host.wrong instanceof WrongDisk.Wiped) {
             world.timeline.reach(RareState.STOPPED_WITHOUT_FILES);
         } else if (host.wasTouched && reason.contains("ove data.dir aside")) {

@@ -1,5 +1,6 @@
 package concord.simulation.world;
 
+import concord.simulation.Dice;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
 import java.util.List;
@@ -26,6 +27,8 @@ final class Nemesis {
         RESET,
         HANGING_DISK,
         FULL_DISK,
+        FAILING_SYNCS,
+        BLOCKED_LOG,
         CLOCK_JUMP
     }
 
@@ -155,8 +158,7 @@ final class Nemesis {
     /// A check that stalls would compare states of different times.
     private static boolean isInProbe() {
         return StackWalker.getInstance()
-                .walk(frames ->
-                        frames.anyMatch(it -> it.getClassName().equals(Probes.class.getName())));
+                .walk(frames -> frames.anyMatch(it -> it.getClassName().endsWith("Probes")));
     }
 
     /// Begins no fault during some work.
@@ -222,6 +224,8 @@ final class Nemesis {
             case RESET -> world.network.reset(host.name);
             case HANGING_DISK -> host.disk.hangUntil(until);
             case FULL_DISK -> host.disk.fillUntil(until);
+            case FAILING_SYNCS -> host.disk.failSyncsUntil(until);
+            case BLOCKED_LOG -> host.logBlockedUntil = Math.max(host.logBlockedUntil, until);
             case CLOCK_JUMP -> {
                 host.wallOffsetMillis = dice.random().nextLong(-JUMP_MILLIS, JUMP_MILLIS);
                 host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));

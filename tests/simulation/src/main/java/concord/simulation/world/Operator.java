@@ -1,14 +1,12 @@
 package concord.simulation.world;
 
-import concord.core.Concord;
-import concord.core.ConcordException;
 import concord.core.facade.AccessFacade;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
+import concord.simulation.Dice;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Changes the cluster as people and orchestrators do, without waiting for calm.
 final class Operator {
@@ -38,7 +36,7 @@ final class Operator {
                 World.now() < World.FAULTS_END;
                 World.sleep(dice.below(gapMillis))) {
             if ((world.hasFormed() || world.kind == World.Kind.SEATS) && !world.nemesis.rests()) {
-                boolean isAlone = world.era.configurations().members().size() < 2;
+                boolean isAlone = world.era.configurations.members().size() < 2;
                 act(
                         isAlone && !dice.oneIn(4) ? Action.ADD : dice.oneOf(actions),
                         world.nemesis.victim());
@@ -68,14 +66,14 @@ final class Operator {
                             });
             case TRANSFER -> {
                 String id = dice.oneOf(world.hosts).id;
-                call("transfer to " + id, it -> it.cluster().transfer(id));
+                world.call("transfer to " + id, it -> it.cluster().transfer(id));
             }
         }
     }
 
     /// A machine that waits to be added, or else a new one.
     private Optional<Host> newcomer() {
-        List<String> members = world.era.configurations().members();
+        List<String> members = world.era.configurations.members();
         return dice.anyOf(
                         world.hosts.stream()
                                 .filter(it ->
@@ -91,7 +89,7 @@ final class Operator {
 
     /// The manual asks for an empty directory before a removed member is added again.
     private Host emptied(Host host) {
-        if ((host.isFounder || world.era.configurations().hasHad(host.id))
+        if ((host.isFounder || world.era.configurations.hasHad(host.id))
                 && host.hasJoined()
                 && world.canSpare(host)) {
             host.replaceDisk();
@@ -101,11 +99,12 @@ final class Operator {
 
     private void add(Host next) {
         switch (world.kind) {
-            case BY_HAND -> call("add " + next, it -> it.cluster().add(next.name, next.address()));
+            case BY_HAND ->
+                    world.call("add " + next, it -> it.cluster().add(next.name, next.address()));
             case SEATS -> {
                 Seat seat =
                         new Seat(1L + dice.below(1_000_000), "", next.address(), !dice.oneIn(4));
-                call(
+                world.call(
                         "reserve " + seat,
                         it -> {
                             AccessFacade access = (AccessFacade) it.access();
@@ -131,7 +130,7 @@ final class Operator {
                     });
         } else {
             String id = host.id;
-            call("remove " + id, it -> it.cluster().remove(id));
+            world.call("remove " + id, it -> it.cluster().remove(id));
         }
     }
 
@@ -149,7 +148,7 @@ final class Operator {
 
     private void replace(Host host, Host next) {
         if (world.kind == World.Kind.BY_HAND) {
-            call(
+            world.call(
                     "replace " + host + " by " + next,
                     it -> it.cluster().replace(host.name, next.name, next.address()));
         } else {
@@ -165,22 +164,5 @@ final class Operator {
                     world.nemesis.disturbs(World.now());
                     it.stop(then);
                 });
-    }
-
-    /// Sends a command to any open member, and does not wait for it.
-    private void call(String what, Consumer<Concord> command) {
-        dice.anyOf(world.open())
-                .ifPresent(at ->
-                        at.spawn(() ->
-                                at.member()
-                                        .ifPresent(member -> {
-                                            world.timeline.note(what);
-                                            try {
-                                                command.accept(member);
-                                                world.timeline.note(what + ": done");
-                                            } catch (ConcordException e) {
-                                                world.timeline.note(what + ": " + e.getMessage());
-                                            }
-                                        })));
     }
 }

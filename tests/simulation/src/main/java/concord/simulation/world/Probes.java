@@ -41,7 +41,7 @@ public final class Probes {
         }
         host.id = server.getId().toString();
         host.running().ifPresent(it -> it.raft = server);
-        world().era.raft().starts(server, host.disk, !host.wasTouched);
+        world().era.raft.starts(server, host.disk, !host.wasTouched);
     }
 
     /// Its log has been read.
@@ -81,11 +81,11 @@ public final class Probes {
     }
 
     public static void stands(RaftServer.Division server) {
-        world().era.raft().stands(server, Host.current().disk);
+        world().era.raft.stands(server, Host.current().disk);
     }
 
     public static void leads(Object role, RaftServer.Division server) {
-        world().era.raft().leads(server);
+        world().era.raft.leads(server);
         if (Host.current().wrong instanceof WrongDisk.Copy) {
             world().timeline.fail(Host.current() + " leads with a copy from the past");
         }
@@ -97,29 +97,28 @@ public final class Probes {
         if (isLeader) {
             LogEntryProto entry = log.get(log.getLastCommittedIndex());
             if (entry != null && entry.getTerm() == term) {
-                world().era.raft().commits(entry, server().orElseThrow().getRaftConf());
+                world().era.raft.commits(entry, server().orElseThrow().getRaftConf());
             }
         }
     }
 
     public static void applies(RaftServer.Division server, LogEntryProto entry) {
-        world().era.raft().applies(entry);
+        world().era.raft.applies(entry);
         Host.current().hasEntries = true;
         if (entry.hasConfigurationEntry()) {
             RaftConfiguration members = LogProtoUtils.toRaftConfiguration(entry);
             Host host = Host.current();
-            world().era.configurations().commit(members);
+            world().era.configurations.commit(members);
             host.knowsItself =
                     Configurations.names(members).contains(host.id)
-                            && (host.isFounder
-                                    || world().era.configurations().isCommitted(members));
+                            && (host.isFounder || world().era.configurations.isCommitted(members));
         }
     }
 
     public static void configures(Object history, long index, RaftConfiguration members) {
         server().filter(it -> it.getInfo().isLeader())
-                .ifPresent(it -> world().era.raft().proposes(it, members));
-        Configurations all = world().era.configurations();
+                .ifPresent(it -> world().era.raft.proposes(it, members));
+        Configurations all = world().era.configurations;
         if (all.logged(members)
                 && Configurations.isJoint(members)
                 && world().kind == World.Kind.AUTOPILOT) {
@@ -140,7 +139,7 @@ public final class Probes {
     }
 
     public static void appended() {
-        server().ifPresent(world().era.raft()::appended);
+        server().ifPresent(world().era.raft::appended);
         server().ifPresent(Probes::requireRightDisk);
     }
 
@@ -165,22 +164,24 @@ public final class Probes {
 
     public static void storedVote(Object file, RaftStorageMetadata vote) {
         if (server().isPresent()) {
-            world().era.raft().stored(Host.current().id, Host.current().disk, vote);
+            world().era.raft.stored(Host.current().id, Host.current().disk, vote);
             reached(Moment.VOTE);
         }
     }
 
     public static void stamped(byte[] entry, long logTimeMillis) {
-        world().era.time().stamped(entry, logTimeMillis);
+        world().era.time.stamped(entry, logTimeMillis);
     }
 
     public static void appliesCommands(Object machine, LogEntryProto entry) {
-        world().era.time().applies(entry);
+        world().era.time.applies(entry);
     }
 
     public static void setsLogTime(LogClock clock) {
-        if (!clock.isKnown() && world().era.time().restartsAt(clock.now())) {
-            world().era.clients().timeJumps();
+        if (!clock.isKnown() && world().era.time.restartsAt(clock.now())) {
+
+            world().era.clients.timeJumps();
+            world().era.leases.breaksAll();
         }
     }
 

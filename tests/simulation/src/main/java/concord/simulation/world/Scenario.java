@@ -4,13 +4,12 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Store;
-import concord.core.Value;
 import concord.simulation.RareState;
-import concord.testkit.HistoryClient;
+import concord.simulation.client.LastCalls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
+import java.util.Objects;
 
 /// The course of every seed: twenty seconds of clients, changes and faults, after which every
 /// member must serve again.
@@ -36,6 +35,9 @@ final class Scenario {
         Thread.startVirtualThread(world.nemesis::run);
         Thread.startVirtualThread(new Operator(world)::run);
         long disasterTick = world.dice.oneIn(8) ? 40 + world.dice.below(60) : -1;
+        if (disasterTick < 0 && world.dice.oneIn(5)) {
+            Thread.startVirtualThread(new Rollback(world)::run);
+        }
         for (long tick = 0; World.now() < World.FAULTS_END + 1_000 * World.MILLI; tick++) {
             if (tick == disasterTick) {
                 disaster.prepare();
@@ -48,7 +50,7 @@ final class Scenario {
         world.timeline.note("all faults have ended");
         awaitMajority();
         awaitService();
-        world.era.clients().check();
+        world.era.clients.check();
     }
 
     private void tick() {
@@ -138,21 +140,20 @@ final class Scenario {
                 .orElse("is not open");
     }
 
-    /// The last reads of all keys show a write that was lost.
     private void serve(Instance instance, Concord member) {
         Store store = member.store().reading(Consistency.STRONG);
-        HistoryClient client = world.era.clients().newClient(store);
+        LastCalls calls = new LastCalls(Objects.requireNonNull(instance.application));
         while (instance.member().isPresent()) {
             try {
-                store.put("last", Value.of(true));
-                IntStream.range(0, Clients.KEYS).forEach(it -> client.get(world.era.prefix() + it));
+                String failed = calls.problem();
                 if (disaster.hasStruck() && store.get(Disaster.HEIRLOOM).isEmpty()) {
                     world.timeline.fail("the cluster lacks the data that it was built from");
                 }
                 if (instance.leads() && !hasBreakdown()) {
                     member.cluster().compareStates();
                 }
-                String problem = member.status().problem().orElse("");
+                Objects.requireNonNull(instance.machine).compare();
+                String problem = member.status().problem().orElse(failed);
                 problems.put(instance, problem);
                 if (problem.isEmpty()) {
                     return;

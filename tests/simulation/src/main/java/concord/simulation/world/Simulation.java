@@ -1,5 +1,6 @@
 package concord.simulation.world;
 
+import concord.simulation.Dice;
 import concord.simulation.Outcome;
 import concord.simulation.RareState;
 import concord.simulation.check.Timeline;
@@ -92,6 +93,9 @@ public final class Simulation implements LongFunction<Outcome> {
                     timeline.reach(state);
                 }
             });
+            while (World.now() < Host.current().logBlockedUntil) {
+                World.sleep(100);
+            }
         }
 
         @Override

@@ -1,5 +1,6 @@
 package concord.simulation.world;
 
+import concord.simulation.Dice;
 import org.apache.ratis.util.SizeInBytes;
 
 /// The sizes of a seed, in place of those that are constants in the product.

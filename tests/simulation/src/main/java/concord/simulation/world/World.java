@@ -1,6 +1,12 @@
 package concord.simulation.world;
 
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.simulation.Dice;
+import concord.simulation.check.Era;
+import concord.simulation.check.Proposals;
 import concord.simulation.check.Timeline;
+import concord.simulation.client.Workload;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.net.Network;
 import java.nio.file.Path;
@@ -10,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +47,8 @@ final class World {
     final Nemesis nemesis;
     final WrongDisks wrongDisks;
     final long syncNanos;
-    final int thinkMillis;
+    final Workload workload;
+    final Proposals proposals;
     final boolean leavesOnStop;
     final int zones;
     final Map<String, String> settings = new TreeMap<>();
@@ -74,11 +82,12 @@ final class World {
         int latencyMicros = dice.oneOf(100, 100, 1_000, 10_000);
         this.network = new Network(latencyMicros * 1_000L);
         this.syncNanos = dice.oneOf(300, 300, 2_000, 8_000) * 1_000L;
-        this.thinkMillis = dice.oneOf(300, 1_000, 3_000);
+        this.workload = new Workload(dice);
+        this.proposals = new Proposals(timeline);
         this.leavesOnStop = kind == Kind.AUTOPILOT && !dice.oneIn(4);
         this.zones = kind == Kind.AUTOPILOT ? dice.oneOf(0, 0, 2, 3) : 0;
         this.discoveryLag = dice.oneOf(0, 0, 2_000, 10_000) * MILLI;
-        this.era = new Era("first/", timeline);
+        this.era = new Era("first/", timeline, proposals);
         this.nemesis = new Nemesis(this, dice);
         this.wrongDisks = new WrongDisks(this);
         int size = kind == Kind.SEATS ? 1 : dice.oneOf(1, 1, 2, 3, 3, 3, 3, 4, 5);
@@ -93,11 +102,16 @@ final class World {
                                 syncNanos / 1_000,
                                 latencyMicros,
                                 discoveryLag / MILLI));
+        timeline.note("clients with " + workload);
     }
 
     private void configure(int size) {
         settings.put("snapshot.log-bytes", "" + sizes.snapshotLogBytes());
         settings.put("cluster.check-interval", dice.oneOf(0, 0, 5) + "s");
+        if (!dice.oneIn(3)) {
+            settings.put("history.revisions", "" + dice.oneOf(1, 4, 20));
+            settings.put("history.age", "0s");
+        }
         switch (kind) {
             case BY_HAND -> {}
             case SEATS -> settings.put("cluster.initial-only", "true");
@@ -132,6 +146,23 @@ final class World {
         return hosts.stream()
                 .flatMap(it -> it.running().stream())
                 .filter(it -> it.member().isPresent());
+    }
+
+    /// Sends a command to any open member, and does not wait for it.
+    void call(String what, Consumer<Concord> command) {
+        dice.anyOf(open())
+                .ifPresent(at ->
+                        at.spawn(() ->
+                                at.member()
+                                        .ifPresent(member -> {
+                                            timeline.note(what);
+                                            try {
+                                                command.accept(member);
+                                                timeline.note(what + ": done");
+                                            } catch (ConcordException e) {
+                                                timeline.note(what + ": " + e.getMessage());
+                                            }
+                                        })));
     }
 
     Host addHost() {
@@ -169,13 +200,12 @@ final class World {
     }
 
     private boolean isMajority(Predicate<Host> counts) {
-        return era.configurations()
-                .isMajority(
-                        id -> hosts.stream().anyMatch(it -> it.hasDataOf(id) && counts.test(it)));
+        return era.configurations.isMajority(
+                id -> hosts.stream().anyMatch(it -> it.hasDataOf(id) && counts.test(it)));
     }
 
     boolean hasFormed() {
-        return !era.configurations().members().isEmpty();
+        return !era.configurations.members().isEmpty();
     }
 
     /// Whether an operator who knows everything would give up a machine's disk.

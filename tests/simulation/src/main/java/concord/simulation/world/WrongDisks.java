@@ -1,6 +1,7 @@
 package concord.simulation.world;
 
 import concord.raft.server.Membership;
+import concord.simulation.Dice;
 import concord.simulation.RareState;
 import concord.simulation.disk.Damage;
 import concord.simulation.disk.Disk;
@@ -78,7 +79,7 @@ final class WrongDisks {
         if (run == null
                 || run.server().isEmpty()
                 || !host.isMember()
-                || !world.era.configurations().isSteadyVoter(host.id)) {
+                || !world.era.configurations.isSteadyVoter(host.id)) {
             return;
         }
         Copy copy = new Copy(host, run, run.server().orElseThrow());
@@ -111,10 +112,10 @@ final class WrongDisks {
         }
         copies.removeIf(it -> !it.host.disk.equals(it.original) || !world.hosts.contains(it.host));
         for (Copy copy : copies) {
-            copy.voters.addAll(world.era.configurations().possibleVoters());
+            copy.voters.addAll(world.era.configurations.possibleVoters());
             boolean isMet =
                     isCalm()
-                            && world.era.configurations().isSteadyVoter(copy.host.id)
+                            && world.era.configurations.isSteadyVoter(copy.host.id)
                             && copy.host.running().filter(copy::isBehind).isPresent();
             copy.calmSince = isMet ? Math.min(copy.calmSince, World.now()) : Long.MAX_VALUE;
             if (World.now() - CALM_MILLIS * World.MILLI > copy.calmSince) {
@@ -198,7 +199,7 @@ final class WrongDisks {
     /// A leader also knows what the original has acknowledged.
     private boolean testifies(Host other, Copy copy) {
         return (world.kind != World.Kind.AUTOPILOT || world.discover().contains(other.address()))
-                && world.era.configurations().isSteadyVoter(copy.host.id)
+                && world.era.configurations.isSteadyVoter(copy.host.id)
                 && copy.voters.contains(copy.host.id)
                 && (copy.witnesses.contains(other.disk)
                         || other.running()
@@ -210,7 +211,7 @@ final class WrongDisks {
     }
 
     private long committed() {
-        return world.era.raft().committedIndex();
+        return world.era.raft.committedIndex();
     }
 
     private void mount(Host host, Disk disk, WrongDisk wrong) {

@@ -1,4 +1,4 @@
-package concord.simulation.world;
+package concord.simulation;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,35 +8,40 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// The random choices of a scenario.
-record Dice(SplittableRandom random) {
+public record Dice(SplittableRandom random) {
 
-    Dice(long seed) {
+    public Dice(long seed) {
         this(new SplittableRandom(seed));
     }
 
-    int below(int bound) {
+    public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    boolean oneIn(int times) {
+    public boolean oneIn(int times) {
         return below(times) == 0;
     }
 
-    int oneOf(int... choices) {
+    public int oneOf(int... choices) {
         return choices[below(choices.length)];
     }
 
-    <T> T oneOf(List<T> choices) {
+    public <T> T oneOf(List<T> choices) {
         return choices.get(below(choices.size()));
     }
 
-    <T> Optional<T> anyOf(Stream<T> choices) {
+    /// One of the last few, since older ones are mostly gone.
+    public <T> T oneOfTheLast(List<T> choices) {
+        return oneOf(choices.subList(Math.max(0, choices.size() - 3), choices.size()));
+    }
+
+    public <T> Optional<T> anyOf(Stream<T> choices) {
         return Optional.of(choices.toList()).filter(it -> !it.isEmpty()).map(this::oneOf);
     }
 
     /// Leaves out about half of the choices, and repeats some of the others. A rare state often
     /// needs much of a few faults, and none of the rest.
-    <T> List<T> mix(List<T> choices) {
+    public <T> List<T> mix(List<T> choices) {
         List<T> mix = new ArrayList<>(List.of(oneOf(choices)));
         choices.forEach(it -> mix.addAll(Collections.nCopies(oneOf(0, 0, 1, 3), it)));
         return mix;

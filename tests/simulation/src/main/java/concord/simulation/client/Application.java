@@ -1,0 +1,168 @@
+package concord.simulation.client;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import concord.core.ErrorCode;
+import concord.core.Store;
+import concord.simulation.Dice;
+import concord.simulation.check.Era;
+import concord.simulation.check.Replay;
+import concord.simulation.check.Timeline;
+import concord.simulation.kernel.Scheduler;
+import concord.simulation.model.State;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The threads that use one member, and what they share.
+public final class Application {
+
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /// What an application is given.
+    ///
+    /// @param machine the state machine of its member
+    /// @param isOpen whether its member has not been told to stop
+    /// @param endNanos the true time after which it begins no call
+    /// @param threads starts a thread in its process
+    public record Surroundings(
+            Dice dice,
+            Timeline timeline,
+            Era era,
+            Workload workload,
+            Replay.Member machine,
+            BooleanSupplier isOpen,
+            long endNanos,
+            Consumer<Runnable> threads) {}
+
+    final Dice dice;
+    final Timeline timeline;
+    final Era era;
+    final Workload workload;
+    final Concord member;
+    final Store store;
+    private final Surroundings surroundings;
+    private final List<String> running = new ArrayList<>();
+
+    public Application(Surroundings surroundings, Concord member) {
+        this.surroundings = surroundings;
+        this.dice = surroundings.dice;
+        this.timeline = surroundings.timeline;
+        this.era = surroundings.era;
+        this.workload = surroundings.workload;
+        this.member = member;
+        this.store = member.store().timeout(TIMEOUT);
+    }
+
+    public void start() {
+        Writes writes = new Writes(this);
+        Reads reads = new Reads(this);
+        Followers followers = new Followers(this);
+        repeat("writer", workload.thinkMillis, () -> writes.run(dice.oneOf(workload.writes)));
+        repeat("reader", workload.thinkMillis, () -> reads.run(dice.oneOf(workload.reads)));
+        repeat("watcher", 100, followers::watch);
+        if (dice.oneIn(6)) {
+            repeat("copy of a prefix", 1_000, followers::copy);
+        }
+        for (int i = dice.oneIn(4) ? 0 : workload.contenders; i > 0; i--) {
+            Recipes recipes = new Recipes(this);
+            repeat("recipe", workload.thinkMillis, () -> recipes.run(dice.oneOf(workload.recipes)));
+        }
+    }
+
+    /// The threads that have yet to end.
+    public List<String> running() {
+        return running;
+    }
+
+    boolean goesOn() {
+        return surroundings.isOpen.getAsBoolean() && now() < surroundings.endNanos;
+    }
+
+    /// A wait that ends soon after the faults.
+    Duration patience(int millis) {
+        return Duration.ofNanos(Math.clamp(surroundings.endNanos - now(), 0, millis * 1_000_000L));
+    }
+
+    /// Calls come in bursts.
+    private void repeat(String name, int thinkMillis, Runnable call) {
+        running.add(name);
+        surroundings.threads.accept(() -> {
+            while (goesOn()) {
+                try {
+                    call.run();
+                } catch (ConcordException e) {
+                    if (e.code() == ErrorCode.INTERNAL) {
+                        throw e;
+                    }
+                }
+                int pause = dice.oneIn(3) ? 0 : dice.below(3 * thinkMillis);
+                Scheduler.get().stall(patience(pause).toNanos() + 1_000_000);
+            }
+            running.remove(name);
+        });
+    }
+
+    /// Makes a read at any level. Its answer, or its refusal, must be that of the model in a state
+    /// that this member has had meanwhile.
+    <T> T read(Object what, Function<Store, T> real, Function<State, T> model) {
+        Consistency level = dice.oneOf(List.of(Consistency.values()));
+        long first = level == Consistency.STRONG ? era.replay.index() : index();
+        try {
+            T answer = real.apply(store.reading(level));
+            require(level + " read of " + what, first, answer, it -> answer(() -> model.apply(it)));
+            return answer;
+        } catch (ConcordException.Compacted
+                | ConcordException.NotFound
+                | ConcordException.InvalidRequest e) {
+            require(
+                    level + " read of " + what,
+                    first,
+                    e.code(),
+                    it -> answer(() -> model.apply(it)));
+            throw e;
+        }
+    }
+
+    private static Object answer(Supplier<?> read) {
+        try {
+            return read.get();
+        } catch (ConcordException e) {
+            return e.code();
+        }
+    }
+
+    /// Requires an answer to fit one of the states from an entry up to the member's last one.
+    void require(String what, long first, Object real, Function<State, ?> model) {
+        era.replay
+                .between(first, index())
+                .filter(states -> states.stream().map(model).noneMatch(real::equals))
+                .ifPresent(states ->
+                        timeline.fail(
+                                "an answer fits no state from entry %d to %d: %s\n%s\nThe model has %s"
+                                        .formatted(
+                                                first,
+                                                index(),
+                                                what,
+                                                real,
+                                                states.stream().map(model).distinct().toList())));
+    }
+
+    /// The last entry that the member has applied.
+    long index() {
+        return surroundings.machine.index();
+    }
+
+    static long now() {
+        return Scheduler.get().now();
+    }
+
+    static void sleep(long millis) {
+        Scheduler.get().stall(millis * 1_000_000);
+    }
+}

@@ -1,0 +1,73 @@
+package concord.simulation.client;
+
+import concord.core.Entry;
+import concord.core.Range;
+import concord.simulation.RareState;
+import concord.simulation.model.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/// Holds a place in the queue of a recipe for a while, and compares it with the queue in the model.
+public record Holds(Application app) {
+
+    /// The last lease that a recipe has taken on each thread.
+    public static final ThreadLocal<Long> LEASE = ThreadLocal.withInitial(() -> 0L);
+
+    /// Who may hold.
+    ///
+    /// @param blocking the end of the earlier keys that count
+    /// @param permits fewer than so many of them may remain
+    record Rule(int permits, String blocking) {
+        static final Rule ONE = new Rule(1, "");
+    }
+
+    /// Called on the thread that has just acquired.
+    ///
+    /// @return whether it still holds at the end
+    boolean hold(Rule rule, OptionalLong token, BooleanSupplier isHeld) {
+        long lease = LEASE.get();
+        own(lease).ifPresent(it -> requireTurn(it, rule, token));
+        long goneNanos = Long.MAX_VALUE;
+        for (int i = app.dice.below(app.dice.oneOf(1, 10, 60)); i >= 0; i--) {
+            boolean isGone = own(lease).isEmpty();
+            long now = Application.now();
+            goneNanos = isGone ? Math.min(goneNanos, now) : Long.MAX_VALUE;
+            if (!isHeld.getAsBoolean()) {
+                app.timeline.reach(RareState.LOCK_LOST);
+                return false;
+            } else if (isGone
+                    && (!app.era.leases.mayBeBroken(lease)
+                            || now - goneNanos > app.workload.ttl.toNanos())) {
+                app.timeline.fail("a holder says that it holds, but its key is gone");
+            }
+            Application.sleep(app.goesOn() ? 100 : 0);
+        }
+        return true;
+    }
+
+    private Optional<Entry> own(long lease) {
+        return app.era.replay.newest().attachedTo(lease).findAny();
+    }
+
+    /// Earlier keys only leave, unless a restore brings them back.
+    private void requireTurn(Entry own, Rule rule, OptionalLong token) {
+        State state = app.era.replay.newest();
+        String key = own.key().toString();
+        List<Entry> queue =
+                state.keys().all(Range.prefix(key.substring(0, key.lastIndexOf('/') + 1)));
+        long ahead =
+                queue.stream()
+                        .filter(it -> it.createRevision() < own.createRevision())
+                        .filter(it -> it.key().toString().endsWith(rule.blocking))
+                        .count();
+        if (ahead >= rule.permits && !app.era.clients.isRestoring()) {
+            app.timeline.fail(key + " is granted while " + ahead + " earlier keys remain");
+        } else if (token.orElse(own.createRevision()) != own.createRevision()) {
+            app.timeline.fail("the token of " + key + " is not the revision of its arrival");
+        } else if (queue.size() > 4) {
+            app.timeline.reach(RareState.DEEP_QUEUE);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package concord.simulation.client;
+
+import concord.core.Range;
+import concord.core.Store;
+import concord.core.recipe.Barrier;
+import concord.core.recipe.Candidacy;
+import concord.core.recipe.Counter;
+import concord.core.recipe.Election;
+import concord.core.recipe.FencedLock;
+import concord.core.recipe.Lock;
+import concord.core.recipe.RateLimiter;
+import concord.core.recipe.ReadWriteLock;
+import concord.core.recipe.Semaphore;
+import concord.simulation.Dice;
+import concord.simulation.RareState;
+import concord.simulation.client.Holds.Rule;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/// Uses the recipes, as one thread of an application.
+final class Recipes {
+
+    enum Kind {
+        LOCK,
+        REENTRANT_LOCK,
+        READ_WRITE_LOCK,
+        SEMAPHORE,
+        ELECTION,
+        CANDIDACY,
+        BARRIER,
+        COUNTER,
+        RATE_LIMITER,
+        BREAK
+    }
+
+    private static final int PERMITS = 2;
+    private static final int PARTIES = 3;
+
+    private final Application app;
+    private final Dice dice;
+    private final Holds holds;
+    private final Store store;
+    private final String name;
+    private final Duration ttl;
+
+    Recipes(Application app) {
+        this.app = app;
+        this.dice = app.dice;
+        this.holds = new Holds(app);
+        this.store = dice.oneIn(3) ? likeAClient(app.store) : app.store;
+        this.name = app.era.prefix + "recipe";
+        this.ttl = app.workload.ttl;
+    }
+
+    /// A recipe cannot see that this store is embedded, and so joins a queue in two rounds.
+    private static Store likeAClient(Store store) {
+        return (Store)
+                Proxy.newProxyInstance(
+                        Store.class.getClassLoader(),
+                        new Class<?>[] {Store.class},
+                        (_, method, arguments) -> {
+                            try {
+                                return method.invoke(store, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getTargetException();
+                            }
+                        });
+    }
+
+    void run(Kind kind) {
+        Duration patience = app.patience(dice.oneOf(0, 6_000, 6_000));
+        switch (kind) {
+            case LOCK -> hold(new Lock(store, name, ttl).acquire(patience), Rule.ONE);
+            case REENTRANT_LOCK -> reenter(new Lock(store, name, ttl).forThreads(), patience);
+            case READ_WRITE_LOCK -> {
+                ReadWriteLock lock = new ReadWriteLock(store, name, ttl);
+                if (dice.oneIn(3)) {
+                    hold(lock.write(patience), Rule.ONE);
+                } else {
+                    hold(lock.read(patience), new Rule(1, "w"));
+                }
+            }
+            case SEMAPHORE ->
+                    new Semaphore(store, name, PERMITS, ttl)
+                            .acquire(patience)
+                            .ifPresent(it -> {
+                                hold(
+                                        new Rule(PERMITS, ""),
+                                        OptionalLong.empty(),
+                                        it::isHeld,
+                                        it::onLost);
+                                it.close();
+                            });
+            case ELECTION ->
+                    new Election(store, name, ttl)
+                            .campaign("candidate", patience)
+                            .ifPresent(it -> {
+                                hold(Rule.ONE, OptionalLong.of(it.token()), it::isHeld, it::onLost);
+                                it.close();
+                            });
+            case CANDIDACY -> nominate(patience);
+            case BARRIER -> meet(name + Application.now() / 4_000_000_000L, patience);
+            case COUNTER -> {
+                app.era.clients.arrives(name);
+                app.era.clients.counted(name, new Counter(store, name).add(1));
+            }
+            case RATE_LIMITER -> {
+                long began = Application.now();
+                if (new RateLimiter(store, name, PERMITS, ttl).tryAcquire("subject").isZero()) {
+                    app.era.clients.allowed(began, PERMITS, ttl);
+                }
+            }
+            case BREAK -> breakLock();
+        }
+    }
+
+    private void hold(Optional<Lock.Held> held, Rule rule) {
+        held.ifPresent(it -> {
+            hold(rule, OptionalLong.of(it.token()), it::isHeld, it::onLost);
+            it.close();
+        });
+    }
+
+    /// A holder that has lost must be told so.
+    private void hold(
+            Rule rule, OptionalLong token, BooleanSupplier isHeld, Consumer<Runnable> onLost) {
+        CompletableFuture<Boolean> told = new CompletableFuture<>();
+        onLost.accept(() -> told.complete(true));
+        if (!holds.hold(rule, token, isHeld)) {
+            told.join();
+        }
+    }
+
+    private void reenter(FencedLock lock, Duration patience) {
+        try {
+            if (lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                holds.hold(Rule.ONE, OptionalLong.of(lock.token()), () -> reenters(lock));
+                lock.unlock();
+            }
+        } catch (IllegalStateException lost) {
+            app.timeline.reach(RareState.LOCK_LOST);
+        } catch (InterruptedException e) {
+            app.timeline.fail("a client was interrupted", e);
+        }
+    }
+
+    /// Checks a lock as Spring's leader election does.
+    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the inner hold
+    private static boolean reenters(FencedLock lock) {
+        try {
+            lock.lock();
+            lock.unlock();
+            return true;
+        } catch (IllegalStateException lost) {
+            return false;
+        }
+    }
+
+    /// Closing it interrupts its thread, wherever that is.
+    private void nominate(Duration patience) {
+        CompletableFuture<Candidacy> self = new CompletableFuture<>();
+        Election election = new Election(store, name, ttl);
+        try (Candidacy candidacy =
+                election.nominate(
+                        "candidate",
+                        token -> {
+                            holds.hold(Rule.ONE, OptionalLong.of(token), self.join()::isLeader);
+                            self.join().resign();
+                        },
+                        () -> {})) {
+            self.complete(candidacy);
+            Application.sleep(dice.below((int) patience.toMillis() + 20));
+        }
+    }
+
+    private void meet(String barrier, Duration patience) {
+        app.era.clients.arrives(barrier);
+        if (new Barrier(store, barrier, PARTIES, ttl).await(patience)) {
+            app.era.clients.passes(barrier, PARTIES);
+        }
+    }
+
+    /// Does what an operator does to a stuck job.
+    private void breakLock() {
+        dice.anyOf(store.list(Range.prefix("locks/")).entries().stream())
+                .ifPresent(it -> {
+                    long lease = it.lease().orElseThrow();
+                    app.era.leases.breaks(lease);
+                    if (dice.oneIn(2)) {
+                        store.delete(it.key());
+                    } else {
+                        store.leases().revoke(lease);
+                    }
+                });
+    }
+}

@@ -1,0 +1,66 @@
+package concord.simulation.client;
+
+import concord.core.Txn;
+import concord.core.auth.IssuedToken;
+import concord.simulation.Dice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What the clients of a seed do and how often, and what they tell each other.
+public final class Workload {
+
+    final List<Writes.Kind> writes;
+    final List<Reads.Kind> reads;
+    final List<Recipes.Kind> recipes;
+    final int thinkMillis;
+    final int contenders;
+    final int largestValueBytes;
+    final Duration ttl;
+
+    /// What a client on any member may use again.
+    final List<Txn> retries = new ArrayList<>();
+
+    final List<Long> leases = new ArrayList<>();
+    final List<IssuedToken> tokens = new ArrayList<>();
+
+    /// Where watches have ended.
+    final List<Long> cursors = new ArrayList<>();
+
+    private long names;
+
+    public Workload(Dice dice) {
+        this.writes = dice.mix(List.of(Writes.Kind.values()));
+        this.reads = dice.mix(List.of(Reads.Kind.values()));
+        List<Recipes.Kind> all = List.of(Recipes.Kind.values());
+        this.recipes = dice.oneIn(3) ? dice.mix(all) : List.of(Recipes.Kind.LOCK, dice.oneOf(all));
+        this.thinkMillis = dice.oneOf(150, 500, 1_500, 1_500, 3_000);
+        this.contenders = dice.oneOf(1, 1, 1, 3);
+        this.largestValueBytes = dice.oneOf(0, 0, 0, 0, 3_000, 40_000);
+        this.ttl = Duration.ofMillis(dice.oneOf(1_000, 3_000, 3_000));
+    }
+
+    /// Forgets what belongs to a cluster that is lost.
+    public void forget() {
+        retries.clear();
+        leases.clear();
+        cursors.clear();
+    }
+
+    String newName() {
+        return "w" + ++names;
+    }
+
+    @Override
+    public String toString() {
+        return "pauses of %d ms, %d contenders with a TTL of %d ms, values up to %d bytes, %s, %s, %s"
+                .formatted(
+                        thinkMillis,
+                        contenders,
+                        ttl.toMillis(),
+                        largestValueBytes,
+                        writes,
+                        reads,
+                        recipes);
+    }
+}

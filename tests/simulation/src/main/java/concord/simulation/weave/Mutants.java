@@ -1,0 +1,195 @@
+package concord.simulation.weave;
+
+import static concord.simulation.weave.ProgramRules.CORE;
+import static concord.simulation.weave.ProgramRules.RAFT;
+import static concord.simulation.weave.ProgramRules.RATIS;
+import static concord.simulation.weave.ProgramRules.SERVER;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LineNumber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// A sample of all mutants of the classes that safety rests on. Each has its place in a random
+/// order as its number.
+public record Mutants(SortedMap<Integer, Mutant> byNumber) {
+
+    /// By package. Nested classes are included.
+    private static final Map<String, String> CLASSES =
+            Map.of(
+                    RAFT + "commit/",
+                    "Backlog Batch GroupCommitter InFlightBatches Router",
+                    RAFT + "net/",
+                    "Appender AppendReceiver CommitNotices Followers InFlightAppends",
+                    RAFT + "read/",
+                    "AppliedIndex ReadBarrier RequestCoalescer TermCheck",
+                    RAFT + "apply/",
+                    "LogClock LogMachine",
+                    RAFT + "disk/",
+                    "Identity LogCheck SegmentScan SyncedIndex TailRepair",
+                    RAFT + "members/",
+                    "ClockSync StartInquiry Witness",
+                    CORE + "machine/",
+                    "Deadlines Expiry Leases Sessions",
+                    CORE + "recipe/",
+                    "FencedLock KeptLease KeyWatch QueueEntry",
+                    SERVER,
+                    "ConfigurationHooks MemberHooks ServerHooks UpdaterHooks VoteHooks",
+                    RATIS + "server/raftlog/segmented/",
+                    "WorkerHooks");
+
+    /// All mutants, in the order that a seed gives them. A change of the code moves only the
+    /// mutants of the changed methods.
+    public static List<Mutant> all(long seed) {
+        return CLASSES.entrySet().stream()
+                .flatMap(it -> Stream.of(it.getValue().split(" ")).map(name -> it.getKey() + name))
+                .flatMap(Mutants::withNested)
+                .flatMap(type -> type.methods().stream().flatMap(it -> of(type, it).stream()))
+                .sorted(Comparator.comparingLong(it -> rank(it, seed)))
+                .toList();
+    }
+
+    private static long rank(Mutant mutant, long seed) {
+        String name = mutant.type() + mutant.method() + mutant.position() + mutant.rule();
+        return new SplittableRandom((seed << Integer.SIZE) + name.hashCode()).nextLong();
+    }
+
+    /// @param numbers counted from 1
+    public static Mutants sample(long seed, List<Integer> numbers) {
+        List<Mutant> all = numbers.isEmpty() ? List.of() : all(seed);
+        SortedMap<Integer, Mutant> chosen = new TreeMap<>();
+        numbers.stream()
+                .filter(it -> 1 <= it && it <= all.size())
+                .forEach(it -> chosen.put(it, all.get(it - 1)));
+        return new Mutants(chosen);
+    }
+
+    private static Stream<ClassModel> withNested(String name) {
+        ClassModel type =
+                ClassFile.of()
+                        .parse(
+                                Weaver.classFile(name)
+                                        .orElseThrow(() ->
+                                                new IllegalArgumentException(
+                                                        "the simulator mutates "
+                                                                + name
+                                                                + ", which does not exist; update its list")));
+        return Stream.concat(
+                Stream.of(type),
+                type.findAttribute(Attributes.nestMembers()).stream()
+                        .flatMap(it -> it.nestMembers().stream())
+                        .flatMap(it -> withNested(it.asInternalName())));
+    }
+
+    private static String name(MethodModel method) {
+        return method.methodName().stringValue() + method.methodType();
+    }
+
+    /// Class initializers run only once. Assertions and log calls are no part of the behaviour.
+    private static List<Mutant> of(ClassModel type, MethodModel method) {
+        List<Mutant> found = new ArrayList<>();
+        List<CodeElement> code = method.code().map(CodeModel::elementList).orElse(List.of());
+        List<Instruction> all =
+                code.stream()
+                        .filter(Instruction.class::isInstance)
+                        .map(Instruction.class::cast)
+                        .toList();
+        int position = -1;
+        int line = 0;
+        boolean isAssertion = false;
+        for (CodeElement element : code) {
+            if (element instanceof LineNumber number) {
+                line = number.line();
+            } else if (element instanceof Instruction it) {
+                Opcode next =
+                        ++position + 1 < all.size() ? all.get(position + 1).opcode() : Opcode.NOP;
+                isAssertion =
+                        (isAssertion && it.opcode() != Opcode.ATHROW)
+                                || (it instanceof FieldInstruction field
+                                        && field.name().equalsString("$assertionsDisabled"));
+                String detail =
+                        it instanceof InvokeInstruction call
+                                ? call.name().stringValue()
+                                : it.opcode().name();
+                if (!isAssertion
+                        && !detail.matches("log|requireNonNull")
+                        && !method.methodName().equalsString("<clinit>")) {
+                    for (Mutant.Rule rule : Mutant.Rule.of(it, next).toList()) {
+                        found.add(
+                                new Mutant(
+                                        type.thisClass().asInternalName(),
+                                        name(method),
+                                        position,
+                                        line,
+                                        rule,
+                                        detail));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /// Returns a class file with its mutants.
+    byte[] weave(String type, byte[] original) {
+        if (byNumber.values().stream().noneMatch(it -> it.type().equals(type))) {
+            return original;
+        }
+        return Weaver.FILES.transformClass(
+                Weaver.FILES.parse(original),
+                (out, part) -> {
+                    if (part instanceof MethodModel method) {
+                        MethodTransform mutation =
+                                (builder, element) -> {
+                                    if (element instanceof CodeModel body) {
+                                        builder.withCode(it -> write(it, type, name(method), body));
+                                    } else {
+                                        builder.with(element);
+                                    }
+                                };
+                        out.transformMethod(method, mutation);
+                    } else {
+                        out.with(part);
+                    }
+                });
+    }
+
+    private void write(CodeBuilder code, String type, String method, CodeModel body) {
+        int position = 0;
+        for (CodeElement element : body) {
+            if (!(element instanceof Instruction original)) {
+                code.with(element);
+                continue;
+            }
+            Label end = code.newLabel();
+            for (Map.Entry<Integer, Mutant> it : byNumber.entrySet()) {
+                Mutant mutant = it.getValue();
+                if (mutant.position() == position
+                        && mutant.type().equals(type)
+                        && mutant.method().equals(method)) {
+                    mutant.write(code, original, it.getKey(), end);
+                }
+            }
+            code.with(original).labelBinding(end);
+            position++;
+        }
+    }
+}
