@@ -30,6 +30,11 @@ module concord.core {
             concord.audit,
             concord.raft,
             org.apache.ratis;
+    exports concord.core.log to
+            concord.cli,
+            concord.multicast,
+            concord.raft,
+            org.apache.ratis;
     exports concord.core.offline to
             concord.cli,
             concord.etcd;

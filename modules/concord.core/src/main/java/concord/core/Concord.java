@@ -82,7 +82,7 @@ public final class Concord implements AutoCloseable {
             Surroundings surroundings,
             Optional<Path> directory,
             LocalMember.EngineMaker engineMaker) {
-        Observers observers = Observers.open(settings, more);
+        Observers observers = Observers.open(settings, more, directory.isPresent());
         try {
             return new Concord(settings, observers, surroundings, directory, engineMaker);
         } catch (RuntimeException | Error e) {
@@ -196,13 +196,12 @@ public final class Concord implements AutoCloseable {
     public static Recovery recover(Settings settings, Set<String> lost) {
         StoreMachine machine = new StoreMachine();
         EngineProvider provider = durableEngine();
-        EngineProvider.Recovered recovered =
-                provider.recover(
-                        provider.complete(settings),
-                        lost,
-                        machine,
-                        new LogObserver(),
-                        Surroundings.REAL);
+        EngineProvider.Recovered recovered;
+        try (LogObserver log = new LogObserver()) {
+            recovered =
+                    provider.recover(
+                            provider.complete(settings), lost, machine, log, Surroundings.REAL);
+        }
         StoreMachine.Counts counts = machine.counts();
         return new Recovery(
                 recovered.oldCluster(),

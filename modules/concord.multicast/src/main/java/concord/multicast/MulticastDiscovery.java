@@ -1,6 +1,7 @@
 package concord.multicast;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Surroundings;
 import concord.raft.discovery.Discovery;
 import concord.raft.peer.Endpoint;
@@ -41,7 +42,7 @@ final class MulticastDiscovery implements Discovery {
     /// Keeps a flood of datagrams from delaying this member's own announcements.
     private static final int RECEIVED_AT_ONCE = 256;
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private final String cluster;
     private final Peer self;

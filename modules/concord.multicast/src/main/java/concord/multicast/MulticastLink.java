@@ -1,6 +1,7 @@
 package concord.multicast;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -206,7 +207,7 @@ final class MulticastLink implements Closeable {
         try {
             channel.close();
         } catch (IOException e) {
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(System.Logger.Level.DEBUG, "cannot close the multicast socket", e);
         }
     }

@@ -3,6 +3,7 @@ package concord.raft;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.Bootstrap;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.discovery.Discovery;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// waits until a leader serves it and it has caught up.
 final class ClusterStart {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// How long a known member waits. It opens even without a leader, since it may be the first to
     /// restart.

@@ -3,6 +3,7 @@ package concord.raft;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Machine;
 import concord.core.spi.MemoryBounds;
 import concord.core.spi.Observer;
@@ -155,7 +156,7 @@ final class EngineParts {
                 mode().purgeLog(index);
             }
         } catch (IOException e) {
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.WARNING,
                             "cannot delete old log segments and snapshots",

@@ -1,6 +1,7 @@
 package concord.raft;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Event;
 import concord.raft.disk.RepairAdvice;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class FailStop {
     private void keep(String finding) {
         String why = LOST_FILES.formatted(finding);
         reason.set(why);
-        System.getLogger("concord.raft")
+        QueuedLogger.named("concord.raft")
                 .log(System.Logger.Level.ERROR, "Member {0} has stopped: {1}.", parts.node, why);
         Thread.ofPlatform()
                 .daemon()

@@ -1,5 +1,6 @@
 package concord.raft;
 
+import concord.core.log.QueuedLogger;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +12,7 @@ import java.util.concurrent.Future;
 /// thread of its own, since it syncs.
 final class FileKeeper {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private final EngineParts parts;
     private final ExecutorService thread =

@@ -1,5 +1,6 @@
 package concord.raft;
 
+import concord.core.log.QueuedLogger;
 import concord.core.spi.VitalThreads;
 import concord.raft.commit.HeapGuard;
 import concord.raft.health.Watchdog;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// The periodic work of the engine. As an executor, it runs a task between two rounds.
 final class Maintenance implements Executor, AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int TICKS_PER_SECOND = 10;
 

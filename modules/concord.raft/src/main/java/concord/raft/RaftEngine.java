@@ -6,6 +6,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
 import concord.core.request.Surviving;
@@ -48,7 +49,7 @@ import java.util.function.Supplier;
 /// An entry that cannot be applied or written stops the member: see [FailStop].
 final class RaftEngine implements Engine, Seating, Surviving {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private static final Duration DRAIN_LIMIT = Duration.ofSeconds(2);
     private static final Duration LAST_SNAPSHOT_LIMIT = Duration.ofSeconds(2);

@@ -6,6 +6,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /// others forever or, if its log does not name them yet, become a second cluster with the same id.
 final class SoloMode implements RaftMode {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);

@@ -1,6 +1,7 @@
 package concord.cli.log;
 
 import concord.core.Settings;
+import concord.core.log.LogQueue;
 import java.io.PrintStream;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -87,6 +88,7 @@ public final class Log implements AutoCloseable {
     /// Flushes the log. It stays configured for messages during shutdown.
     @Override
     public void close() {
+        LogQueue.shared().flush();
         for (Handler handler : libraries.getHandlers()) {
             handler.flush();
         }

@@ -4,13 +4,15 @@ import static java.lang.System.Logger.Level.ERROR;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import concord.core.log.LogQueue;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 
 /// Logs the events of a member, one line each.
 public final class LogObserver implements Observer {
 
-    private final System.Logger log = System.getLogger("concord");
+    private final System.Logger log = QueuedLogger.named("concord");
 
     /// The level of routine events: the start, the leader, snapshots and the stop.
     private final System.Logger.Level routine;
@@ -27,12 +29,14 @@ public final class LogObserver implements Observer {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Opened(var node, var took) ->
-                    log.log(
-                            routine,
-                            "Member {0} is open after {1,number,#} ms.",
-                            node,
-                            took.toMillis());
+            case Event.Opened(var node, var took) -> {
+                log.log(
+                        routine,
+                        "Member {0} is open after {1,number,#} ms.",
+                        node,
+                        took.toMillis());
+                LogQueue.shared().flush(); // ahead of the application's next lines
+            }
             case Event.Closed(var node) -> log.log(routine, "Member {0} is closed.", node);
             case Event.Failed(var node, var reason, var cause) ->
                     log.log(ERROR, "Member " + node + " has stopped: " + reason, cause);
@@ -179,5 +183,10 @@ public final class LogObserver implements Observer {
                                     + " again.",
                             cause);
         }
+    }
+
+    @Override
+    public void close() {
+        LogQueue.shared().flush();
     }
 }

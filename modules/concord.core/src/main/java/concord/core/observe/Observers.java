@@ -4,6 +4,7 @@ import concord.core.ClusterSettings;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.audit.AuditTrail;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Certificates;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
@@ -44,12 +45,12 @@ public final class Observers implements Observer {
     /// Opens the observers of the linked modules in addition to the given ones. The log comes last,
     /// because its lines show the term that another observer records. A failure leaves the given
     /// ones open.
-    public static Observers open(Settings settings, List<Observer> given) {
+    public static Observers open(Settings settings, List<Observer> given, boolean isDurable) {
         List<Observer> all = new ArrayList<>(given);
         try {
             ServiceLoader.load(ObserverProvider.class)
                     .forEach(provider -> all.add(provider.open(settings)));
-            all.add(new LogObserver(isOperated(settings) ? Level.INFO : Level.DEBUG));
+            all.add(new LogObserver(isDurable && isOperated(settings) ? Level.INFO : Level.DEBUG));
             return new Observers(all);
         } catch (RuntimeException | Error e) {
             all.stream().skip(given.size()).forEach(Observer::close);
@@ -57,8 +58,8 @@ public final class Observers implements Observer {
         }
     }
 
-    /// Whether the member has an operator: it is in a cluster, or it is the server, which declares
-    /// `log.level`. Any other member is a detail of its application.
+    /// Whether a durable member has an operator: it is in a cluster, or it is the server, which
+    /// declares `log.level`. Any other member is a detail of its application.
     private static boolean isOperated(Settings settings) {
         return !ClusterSettings.isStandalone(settings)
                 || Settings.known().stream().anyMatch(it -> it.name().equals("log.level"));
@@ -102,7 +103,7 @@ public final class Observers implements Observer {
             try {
                 observer.logSynced(nanos);
             } catch (RuntimeException e) { // the log would take it for a failed disk
-                System.getLogger("concord").log(Level.WARNING, "An observer has failed.", e);
+                QueuedLogger.named("concord").log(Level.WARNING, "An observer has failed.", e);
             }
         }
     }

@@ -3,6 +3,7 @@ package concord.core.recipe;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
+import concord.core.log.QueuedLogger;
 import concord.core.recipe.Election.Leadership;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A campaign that runs in the background; see [Election#nominate]. Close it before its store.
 public final class Candidacy implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord");
+    private static final System.Logger LOG = QueuedLogger.named("concord");
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Duration ttl;

@@ -4,6 +4,7 @@ import concord.core.Cluster;
 import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.Role;
+import concord.core.log.QueuedLogger;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -70,7 +71,7 @@ public interface Engine extends AutoCloseable {
     /// Stops serving for a failure outside the engine, as for one of its own: [#status] and every
     /// error give the reason, and the observer gets [Event.Failed].
     default void stop(String reason, Throwable cause) {
-        System.getLogger("concord").log(System.Logger.Level.ERROR, reason, cause);
+        QueuedLogger.named("concord").log(System.Logger.Level.ERROR, reason, cause);
     }
 
     /// Returns the current status.

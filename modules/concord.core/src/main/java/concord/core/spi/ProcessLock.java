@@ -1,5 +1,6 @@
 package concord.core.spi;
 
+import concord.core.log.QueuedLogger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// - The lock is taken again four times a second, for processes in other containers.
 public final class ProcessLock implements Closeable {
 
-    private static final System.Logger LOG = System.getLogger("concord");
+    private static final System.Logger LOG = QueuedLogger.named("concord");
     private static final Duration RENEWAL = Duration.ofMillis(250);
 
     private final Path path;

@@ -4,6 +4,7 @@ import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Watch;
+import concord.core.log.QueuedLogger;
 import concord.core.machine.ChangeFilter;
 import concord.core.machine.StoreMachine;
 import concord.core.request.SignallingWatcher;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// [WatchDispatcher] wakes it.
 final class Subscription implements SignallingWatcher {
 
-    private static final System.Logger LOG = System.getLogger("concord");
+    private static final System.Logger LOG = QueuedLogger.named("concord");
 
     private final WatchDispatcher dispatcher;
     private final StoreMachine machine;

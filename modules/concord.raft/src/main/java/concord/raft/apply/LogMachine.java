@@ -2,6 +2,7 @@ package concord.raft.apply;
 
 import concord.core.ConcordException;
 import concord.core.file.Sync;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
@@ -52,7 +53,7 @@ public final class LogMachine extends BaseStateMachine
                 StateMachine.LeaderEventApi,
                 StateMachine.FollowerEventApi {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final CompletableFuture<Message> DONE =
             CompletableFuture.completedFuture(Message.EMPTY);
 

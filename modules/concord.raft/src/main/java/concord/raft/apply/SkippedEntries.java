@@ -2,6 +2,7 @@ package concord.raft.apply;
 
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.raft.commit.LogEntry;
 import concord.raft.config.RaftSettings;
 import java.nio.ByteBuffer;
@@ -16,7 +17,7 @@ import java.util.zip.CRC32C;
 /// behind matches no entry of another log.
 public final class SkippedEntries {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final Setting<String> SETTING = RaftSettings.SKIP_ENTRIES;
 
     private final List<String> names;

@@ -1,5 +1,6 @@
 package concord.raft.apply;
 
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.raft.disk.OfflineGroup;
@@ -51,7 +52,7 @@ public record WholeLogCopy(LogMachine source, Machine machine, SkippedEntries sk
             return last.equals(
                     log.getTermIndex(last.getIndex())); // else a leader has replaced some
         } catch (IOException | RuntimeException e) {
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.WARNING,
                             "The backup lacks the log entries that are not known to be committed ({0}). concord cluster recover keeps them.",

@@ -1,6 +1,7 @@
 package concord.raft.autopilot;
 
 import concord.core.Quorum;
+import concord.core.log.QueuedLogger;
 import concord.raft.server.Membership;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 /// applies.
 public final class Decisions {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final int KEPT = 10;
 
     private volatile List<Quorum.Decision> latest = List.of();

@@ -1,6 +1,7 @@
 package concord.raft.bootstrap;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.peer.Timing;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ public final class Waiting {
 
     /// @param limit zero for none
     public Waiting(Duration limit) {
-        this(limit, System.getLogger("concord.raft"));
+        this(limit, QueuedLogger.named("concord.raft"));
     }
 
     Waiting(Duration limit, System.Logger log) {

@@ -1,6 +1,7 @@
 package concord.raft.commit;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.heap.HeapMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// requests, watches, and the application around an embedded member.
 public final class HeapGuard implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private static final int FULL_PERCENT = 85;
     private static final int FREE_PERCENT = 75;

@@ -1,5 +1,6 @@
 package concord.raft.commit;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.CommonCapabilities;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// member. A failed route is reopened to the current leader, and in-flight batches are resent.
 public final class Router implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// The Raft server in this process.
     @FunctionalInterface

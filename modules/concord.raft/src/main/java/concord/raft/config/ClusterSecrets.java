@@ -4,6 +4,7 @@ import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Setting;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.value.SecretText;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.SecretNote;
@@ -19,7 +20,7 @@ import java.util.Optional;
 /// accepts one only as the previous secret, and then forms no cluster.
 public final class ClusterSecrets {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private static final String REPLACE =
             ". Give all members the same random secret, such as the output of 'openssl rand -hex"

@@ -3,6 +3,7 @@ package concord.raft.config;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Certificates;
 import concord.core.spi.MemberDiscovery;
 import concord.core.spi.Surroundings;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// @param self this member, at its advertised address
 public record NetworkSettings(Settings settings, Optional<MemberList> members, Peer self) {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long KEPT_LOG_MAX_BYTES = 64L << 20;
     private static final int INTRODUCTION_MAX_BYTES = 1 << 20;
 

@@ -2,6 +2,7 @@ package concord.raft.config;
 
 import concord.core.ClusterSettings;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.raft.discovery.DnsDiscovery;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.MemberList;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /// new member whatever its host is called, and no member votes again after it has lost its disk.
 public final class OwnIdentity {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// Leaves room for the id in a `node.id`.
     private static final int NAME_MAX_LENGTH = 54;

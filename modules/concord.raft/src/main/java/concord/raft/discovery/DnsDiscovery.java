@@ -1,6 +1,7 @@
 package concord.raft.discovery;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.peer.Endpoint;
 import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
@@ -68,7 +69,7 @@ public final class DnsDiscovery implements Discovery {
     /// @throws ConcordException.InvalidRequest if the name is invalid
     public static DnsDiscovery of(String name, int defaultPort) {
         return new DnsDiscovery(
-                name, defaultPort, InetAddress::getAllByName, System.getLogger("concord.raft"));
+                name, defaultPort, InetAddress::getAllByName, QueuedLogger.named("concord.raft"));
     }
 
     @Override

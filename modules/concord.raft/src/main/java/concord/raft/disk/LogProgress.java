@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.log.QueuedLogger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import org.apache.ratis.util.function.CheckedRunnable;
 /// synced.
 public final class LogProgress implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private final RaftServer server;
     private final RaftGroupId id;

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.apache.ratis.server.RaftConfiguration;
 /// discarded.
 public final class PartialLog {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private final DataDirectory directory;
     private final ClusterId cluster;

@@ -2,6 +2,7 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import concord.core.file.Sync;
+import concord.core.log.QueuedLogger;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ public record RefusalMark(Path root) {
         try {
             set(why);
         } catch (IOException e) {
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.ERROR,
                             "Cannot mark the data as wrong. Do not restart this member with it.",

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.file.Sync;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// errors.
 final class SnapshotFiles extends SimpleStateMachineStorage {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final String TEMPORARY = ".tmp";
 
     private volatile Path directory = Path.of("");

@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Event;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// covers.
 public final class Snapshots {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// One may be in transfer to a follower while the next two are written.
     private static final int KEPT = 3;

@@ -1,5 +1,6 @@
 package concord.raft.health;
 
+import concord.core.log.QueuedLogger;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class Watchdog {
     public static final Duration INTERVAL = Duration.ofMillis(250);
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// The work that a member must keep up with. An earlier step can hold up a later one.
     public enum Step {

@@ -1,6 +1,7 @@
 package concord.raft.members;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
 import concord.raft.message.Handshake;
@@ -34,7 +35,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 /// under its name at the known address, and the second process stops.
 public final class AddressAnnouncer {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /// Longer than an ordinary election, which needs no search.

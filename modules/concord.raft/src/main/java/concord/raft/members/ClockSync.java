@@ -1,5 +1,6 @@
 package concord.raft.members;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.apply.LogClock;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerCall;
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /// Keeps the log time in step with the leader's, so that this member can continue it if elected.
 public final class ClockSync {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long GRACE_MILLIS = 100;
 

@@ -3,6 +3,7 @@ package concord.raft.members;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.request.Seat;
 import concord.raft.autopilot.AutopilotPlanner.Health;
 import concord.raft.autopilot.AutopilotPlanner.MemberState;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Makes the [Observation]s of one term, without blocking. Confined to the controller's thread.
 final class ClusterObserver {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// Leaves a stopping member time to leave even if another one is down.
     private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -1,5 +1,6 @@
 package concord.raft.members;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
 import concord.raft.message.Message;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// was away. With its disk it is the same Raft server, so it can safely be added again.
 public final class JoinRequester {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
     /// Leaves time for the rest of a stop: Kubernetes kills a process 30 s after SIGTERM.

@@ -3,6 +3,7 @@ package concord.raft.members;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.raft.message.Message;
 import concord.raft.message.Reply;
 import concord.raft.peer.Peer;
@@ -26,7 +27,7 @@ import org.apache.ratis.server.RaftConfiguration;
 /// asks the [Planner], and applies one step at a time. An operator's command waits for its turn.
 public final class MembershipController implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long INTERVAL_MILLIS = 100;
 
     /// How long a command waits for the change before it.

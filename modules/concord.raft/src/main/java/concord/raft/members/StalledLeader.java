@@ -1,5 +1,6 @@
 package concord.raft.members;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.health.Watchdog;
 import concord.raft.message.Handshake;
@@ -19,7 +20,7 @@ import org.apache.ratis.server.RaftConfiguration;
 /// time that the leader has now waited. A disk that is slow on all members thus causes no election.
 public final class StalledLeader {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final Duration CALL_LIMIT = Duration.ofSeconds(1);
     private static final int FASTER_BY = 4;
 

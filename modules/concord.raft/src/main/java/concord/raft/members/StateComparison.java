@@ -2,6 +2,7 @@ package concord.raft.members;
 
 import concord.core.Cluster;
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.raft.apply.StateCheck;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /// Compares the members' states, on the leader, and stops those that differ from the majority.
 public final class StateComparison {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);
     private static final Duration CHECK_LIMIT = Duration.ofSeconds(60);
 

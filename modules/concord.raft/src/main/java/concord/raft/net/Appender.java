@@ -1,5 +1,6 @@
 package concord.raft.net;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.peer.Connection;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// them at most every 20 ms, which bounds the leader's work for many learners.
 final class Appender extends LogAppenderBase {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private static final long LEARNER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 

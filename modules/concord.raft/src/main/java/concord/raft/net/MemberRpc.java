@@ -1,5 +1,6 @@
 package concord.raft.net;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class MemberRpc implements GrpcServices {
                     request.getServerRequest(),
                     request);
         } catch (IOException e) {
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(System.Logger.Level.DEBUG, "a transfer was not confirmed", e);
             return StartLeaderElectionReplyProto.getDefaultInstance();
         }

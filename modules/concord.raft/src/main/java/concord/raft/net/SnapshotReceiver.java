@@ -1,5 +1,6 @@
 package concord.raft.net;
 
+import concord.core.log.QueuedLogger;
 import concord.core.value.DiskReserve;
 import concord.raft.disk.ReceivedSnapshots;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// to a new directory, and deletes none that breaks.
 public final class SnapshotReceiver implements ServerInterceptor {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long WARN_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final String METHOD =
             RaftServerProtocolServiceGrpc.getInstallSnapshotMethod().getFullMethodName();

@@ -1,5 +1,6 @@
 package concord.raft.peer;
 
+import concord.core.log.QueuedLogger;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,7 +23,7 @@ import org.apache.ratis.util.NettyUtils;
 /// their state needs no lock. Its tasks must not block, and must not run an application's code.
 public final class NetworkLoop implements Executor, AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long CLOSE_SECONDS = 5;
 
     private final EventLoopGroup group;

@@ -3,6 +3,7 @@ package concord.raft.recovery;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.EngineProvider.Recovered;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
@@ -85,7 +86,7 @@ public final class ClusterRecovery {
             Optional<ConcordException.OpenFailed> damage =
                     check.refusal(identity.map(it -> it.promises(old)).orElse(Promises.NONE));
             damage.ifPresent(it ->
-                    System.getLogger("concord.raft")
+                    QueuedLogger.named("concord.raft")
                             .log(
                                     System.Logger.Level.WARNING,
                                     "A recovery keeps only what is left of this member. A start would fail: {0}",

@@ -3,6 +3,7 @@ package concord.raft.recovery;
 import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.disk.SetAside;
@@ -49,7 +50,7 @@ public final class FreshStart {
             Path place =
                     SetAside.move(
                             settings.get(Settings.DATA_DIR).toAbsolutePath().normalize(), why);
-            System.getLogger("concord.raft")
+            QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.WARNING,
                             "This member has set its files aside in {0}, and joins as a new member. Delete them once you know the cause: {1}",

@@ -1,6 +1,7 @@
 package concord.raft.recovery;
 
 import concord.core.ConcordException;
+import concord.core.log.QueuedLogger;
 import concord.raft.message.ClusterId;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
@@ -99,7 +100,7 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
         if (expected.isPresent()) {
             throw new ConcordException.ConditionFailed(message);
         }
-        System.getLogger("concord.raft").log(System.Logger.Level.WARNING, message);
+        QueuedLogger.named("concord.raft").log(System.Logger.Level.WARNING, message);
     }
 
     private static boolean listens(Endpoint address) {

@@ -2,6 +2,7 @@ package concord.raft.server;
 
 import concord.core.ConcordException;
 import concord.core.Role;
+import concord.core.log.QueuedLogger;
 import concord.core.spi.Engine.EngineStatus;
 import concord.raft.apply.EntryMessage;
 import concord.raft.apply.LogMachine;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// This member's Ratis server and the operations on it.
 public final class RaftMember {
 
-    private static final System.Logger LOG = System.getLogger("concord.raft");
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final int OWN_END_MILLIS = 10_000;
     private static final int PAUSE_MILLIS = 10;
 

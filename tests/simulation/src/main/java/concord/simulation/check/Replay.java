@@ -60,7 +60,7 @@ public final class Replay {
 
     /// The state after that entry.
     public State newest() {
-        return states.lastEntry().getValue();
+        return states.isEmpty() ? State.of(new StoreMachine()) : states.lastEntry().getValue();
     }
 
     /// The states after a span of entries. None is known before the first entry.

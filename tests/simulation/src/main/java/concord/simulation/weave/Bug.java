@@ -55,7 +55,8 @@ public enum Bug {
     UNDISCOVERED_MAJORITY,
     SMALL_MAJORITY,
     LEASE_FROM_REPLY,
-    SKIPPED_REVISION;
+    SKIPPED_REVISION,
+    WAITS_FOR_LOG;
 
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
 
@@ -169,6 +170,15 @@ public enum Bug {
                                                     && call.name().equalsString("oldestRevision")
                                             ? code -> code.with(it).lconst_1().ladd()
                                             : null);
+            case WAITS_FOR_LOG ->
+                    weaver.returns(
+                            CORE + "log/LogQueue.add",
+                            code ->
+                                    code.aload(1)
+                                            .invokeinterface(
+                                                    ClassDesc.of("java.lang.Runnable"),
+                                                    "run",
+                                                    ConstantDescs.MTD_void));
             case WALL_CLOCK_EXPIRY ->
                     weaver.returns(
                             RAFT + "apply/LogClock.now",

@@ -70,6 +70,7 @@ final class ProgramRules {
                         RATIS + "rpc/CallId.CALL_ID_COUNTER",
                         RATIS + "util/BatchLogger.LOG_CACHE",
                         RATIS + "server/metrics/RaftServerMetricsImpl.METRICS",
+                        "concord/core/log/LogQueue.SHARED",
                         "concord/core/recipe/Background.WORKERS",
                         "concord/core/recipe/Background.TIMER",
                         "concord/core/recipe/KeyWatch.WATCHES");
@@ -167,6 +168,7 @@ final class ProgramRules {
                 RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
         weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
         weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");
+        weaver.after(RAFT + "disk/SetAside.move", hooks + "setsAside");
         weaver.before(RAFT + "ClusterStart.end", hooks + "opens");
         // A member would catch the error.
         Hook failed = Hook.of(hooks + "assertionFailed");

@@ -6,7 +6,7 @@ import concord.simulation.kernel.SimulatedProcess;
 import java.util.List;
 
 /// Injects the faults of a seed, at random times and at delicate moments. Each ends by itself,
-/// except a breakdown: see [Host#isBroken].
+/// except some blocked logs, and a breakdown: see [Host#isBroken].
 final class Nemesis {
 
     private enum Fault {
@@ -225,7 +225,7 @@ final class Nemesis {
             case HANGING_DISK -> host.disk.hangUntil(until);
             case FULL_DISK -> host.disk.fillUntil(until);
             case FAILING_SYNCS -> host.disk.failSyncsUntil(until);
-            case BLOCKED_LOG -> host.logBlockedUntil = Math.max(host.logBlockedUntil, until);
+            case BLOCKED_LOG -> host.logBlockedUntil = dice.oneIn(3) ? Long.MAX_VALUE : until;
             case CLOCK_JUMP -> {
                 host.wallOffsetMillis = dice.random().nextLong(-JUMP_MILLIS, JUMP_MILLIS);
                 host.running().ifPresent(it -> it.process.setWallOffset(host.wallOffsetMillis));

@@ -80,6 +80,11 @@ public final class Probes {
         Host.current().hasOpened = true;
     }
 
+    public static void setsAside() {
+        world().timeline.reach(RareState.DIRECTORY_SET_ASIDE);
+        Host.current().beginAnew();
+    }
+
     public static void stands(RaftServer.Division server) {
         world().era.raft.stands(server, Host.current().disk);
     }

@@ -83,10 +83,7 @@ public final class Simulation implements LongFunction<Outcome> {
                 timeline.fail("a task of the network thread has thrown", line.getThrown());
             }
             String text = formatter.formatMessage(line);
-            if (text.contains("has set its files aside")) {
-                timeline.reach(RareState.DIRECTORY_SET_ASIDE);
-                Host.current().beginAnew();
-            }
+
             timeline.note("  | " + text + (line.getThrown() == null ? "" : " " + line.getThrown()));
             STATES.forEach((part, state) -> {
                 if (text.contains(part)) {
@@ -94,7 +91,7 @@ public final class Simulation implements LongFunction<Outcome> {
                 }
             });
             while (World.now() < Host.current().logBlockedUntil) {
-                World.sleep(100);
+                World.sleep(500);
             }
         }
 

@@ -1,0 +1,2 @@
+/// Logging that never makes a member wait.
+package concord.core.log;
