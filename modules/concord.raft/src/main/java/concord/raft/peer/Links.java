@@ -81,7 +81,8 @@ public final class Links implements AutoCloseable {
     }
 
     /// Waits long for a reply on the [#bulk] connection, and sends a request each second meanwhile.
-    /// A machine that has lost power resets its old connections only when data arrives.
+    /// A machine that has lost power resets its old connections only when data arrives. A
+    /// connection that leaves such a request unanswered for a quarter of the limit is replaced.
     ///
     /// @return null at the limit
     public <T> @Nullable T awaitBulk(Endpoint from, BlockingQueue<T> replies, Duration limit)
@@ -97,7 +98,7 @@ public final class Links implements AutoCloseable {
                                     PeerCall.TERM.method(),
                                     new Metadata(),
                                     request(new byte[0]),
-                                    limit);
+                                    limit.dividedBy(4));
         }
         return null;
     }

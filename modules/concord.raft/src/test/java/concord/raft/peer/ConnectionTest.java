@@ -2,6 +2,7 @@ package concord.raft.peer;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,6 +81,24 @@ class ConnectionTest {
                 assertTrue(socket.getInputStream().read() >= 0);
             }
             assertTrue(wait.get(), "the stream has ended");
+        }
+    }
+
+    /// A firewall has forgotten the connection, and drops its packets.
+    @Test
+    void aLongWaitGivesUpAConnectionThatAnswersNothing() throws Exception {
+        try (Links links = new Links("n1", () -> "", null, 1 << 20);
+                ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
+            BlockingQueue<Object> received = new LinkedBlockingQueue<>();
+            links.bulk(to)
+                    .open(PeerCall.PROPOSE.method(), new Metadata(), received::add, received::add);
+            try (Socket socket = server.accept()) {
+                socket.getOutputStream().write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}); // SETTINGS
+
+                assertInstanceOf(
+                        Status.class, links.awaitBulk(to, received, Duration.ofSeconds(8)));
+            }
         }
     }
 
