@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.log.LogQueue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,11 +125,13 @@ class FullStoreTest {
             fill(10_000);
             store.delete("key1");
             fill(10_000);
+            LogQueue.shared().flush();
             assertEquals(1, lines.size(), lines::toString);
             assertTrue(lines.getFirst().startsWith("The store is full"), lines::toString);
             store.deleteWhere(Query.all());
             store.compact(concord.status().revision());
             store.put("new", noise(10));
+            LogQueue.shared().flush();
             assertEquals(2, lines.size(), lines::toString);
             assertTrue(lines.getLast().startsWith("The store has room again"), lines::toString);
         } finally {

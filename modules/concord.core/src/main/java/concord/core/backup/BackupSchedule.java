@@ -5,6 +5,7 @@ import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.log.QueuedLogger;
 import concord.core.machine.StoreMachine;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
@@ -69,11 +70,12 @@ public final class BackupSchedule implements AutoCloseable {
 
     private void prepare() {
         if (settings.get(ClusterSettings.LEAVE_ON_STOP) && backups.isPrivate()) {
-            System.getLogger("concord")
+            QueuedLogger.named("concord")
                     .log(
                             Level.WARNING,
-                            "The backups are in data.dir, which cluster.leave-on-stop expects to be"
-                                    + " lost with this instance. Set backup.dir to storage that outlives it.");
+                            "The backups are in data.dir ({0}), which cluster.leave-on-stop expects to be"
+                                    + " lost with this instance. Set backup.dir to storage that outlives it.",
+                            settings.get(Settings.DATA_DIR));
         }
         if (lost.isUnwritten()) {
             quietly(lost::requireNone); // before the first writes can overtake the backups

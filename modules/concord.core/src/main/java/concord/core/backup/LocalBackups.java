@@ -9,6 +9,7 @@ import concord.core.Restored;
 import concord.core.Settings;
 import concord.core.command.Command;
 import concord.core.command.Reply;
+import concord.core.log.QueuedLogger;
 import concord.core.machine.BackupFormat;
 import concord.core.machine.BackupImage;
 import concord.core.machine.BackupSurvey;
@@ -170,8 +171,8 @@ public final class LocalBackups implements Backups {
                 Salvage.capture((Surviving) calls.engine(), machine, MemoryBounds.of(settings))) {
             Backup backup = making.make(image, about(image, true));
             backup.warning()
-                    .ifPresent(
-                            it -> System.getLogger("concord").log(System.Logger.Level.WARNING, it));
+                    .ifPresent(it ->
+                            QueuedLogger.named("concord").log(System.Logger.Level.WARNING, it));
             return backup;
         } finally {
             salvaging.unlock();

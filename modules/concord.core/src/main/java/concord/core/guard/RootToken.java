@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Role;
 import concord.core.auth.AccessRole;
 import concord.core.command.AccessCommand;
+import concord.core.log.QueuedLogger;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
 import concord.core.spi.Engine;
@@ -85,7 +86,7 @@ public final class RootToken implements AutoCloseable {
         if (directory.filter(it -> Files.exists(it.resolve("cluster"))).isEmpty()) {
             throw new ConcordException.OpenFailed(advice);
         }
-        System.getLogger("concord").log(System.Logger.Level.WARNING, "INSECURE: " + advice + ".");
+        QueuedLogger.named("concord").log(System.Logger.Level.WARNING, "INSECURE: " + advice + ".");
         return Optional.empty();
     }
 
@@ -101,7 +102,7 @@ public final class RootToken implements AutoCloseable {
 
     private void run() {
         if (given.isEmpty() && file.isEmpty()) {
-            System.getLogger("concord")
+            QueuedLogger.named("concord")
                     .log(
                             System.Logger.Level.INFO,
                             "This in-memory store has no root token, because it has no directory to write"

@@ -24,6 +24,7 @@ import concord.core.guard.Logins;
 import concord.core.guard.RootToken;
 import concord.core.guard.RootTokenFile;
 import concord.core.guard.TokenRate;
+import concord.core.log.QueuedLogger;
 import concord.core.machine.StoreMachine;
 import concord.core.observe.Observers;
 import concord.core.observe.ObservingHandler;
@@ -107,7 +108,7 @@ public final class LocalMember implements AutoCloseable {
         observers.onFailure(watches::fail);
         this.compressor = new Compressor(settings);
         this.context = Context.of(settings);
-        FullStoreLog full = new FullStoreLog(this::memory, System.getLogger("concord"));
+        FullStoreLog full = new FullStoreLog(this::memory, QueuedLogger.named("concord"));
         machine.onApplied(full::applied);
         this.calls = new Calls(engine, machine, settings).onOverload(full::refused);
         completeRestore();
@@ -125,7 +126,7 @@ public final class LocalMember implements AutoCloseable {
         }
         if (settings.get(Settings.BACKUP_RESTORE_IF_EMPTY)) {
             try { // before anything can write to the store or back it up
-                new FirstRestore(backups, calls, machine, settings, System.getLogger("concord"))
+                new FirstRestore(backups, calls, machine, settings, QueuedLogger.named("concord"))
                         .run();
             } catch (RuntimeException | Error e) {
                 boolean wasInterrupted = Thread.interrupted(); // the member must still leave

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,13 +143,13 @@ class ScheduledBackupsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aMemberThatLeavesWarnsOfBackupsInItsDataDirectory(boolean isInside) {
-        Thread opener = Thread.currentThread(); // other tests run meanwhile
+
         AtomicBoolean warned = new AtomicBoolean();
         Logger logger = Logger.getLogger("concord");
         logger.setFilter(line -> {
-            if (Thread.currentThread().equals(opener)
-                    && String.valueOf(line.getMessage())
-                            .startsWith("The backups are in data.dir")) {
+            if (new SimpleFormatter()
+                    .formatMessage(line)
+                    .startsWith("The backups are in data.dir (" + directory)) {
                 warned.set(true);
             }
             return true;
@@ -163,7 +164,7 @@ class ScheduledBackupsTest {
                         .set(ClusterSettings.LEAVE_ON_STOP, true)
                         .build();
         try (Concord _ = Concord.inMemory(settings)) {
-            assertEquals(isInside, warned.get());
+            Durable.await(() -> warned.get() == isInside); // the opening has flushed the log
         } finally {
             logger.setFilter(null);
         }
