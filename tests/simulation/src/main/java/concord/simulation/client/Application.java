@@ -8,6 +8,7 @@ import concord.core.Store;
 import concord.simulation.Dice;
 import concord.simulation.check.Era;
 import concord.simulation.check.Replay;
+import concord.simulation.check.Stalls;
 import concord.simulation.check.Timeline;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.model.State;
@@ -36,6 +37,7 @@ public final class Application {
             Era era,
             Workload workload,
             Replay.Member machine,
+            Stalls stalls,
             BooleanSupplier isOpen,
             long endNanos,
             Consumer<Runnable> threads) {}
@@ -46,6 +48,7 @@ public final class Application {
     final Workload workload;
     final Concord member;
     final Store store;
+    final Stalls stalls;
     private final Surroundings surroundings;
     private final List<String> running = new ArrayList<>();
 
@@ -56,6 +59,7 @@ public final class Application {
         this.era = surroundings.era;
         this.workload = surroundings.workload;
         this.member = member;
+        this.stalls = surroundings.stalls;
         this.store = member.store().timeout(TIMEOUT);
     }
 
@@ -69,9 +73,29 @@ public final class Application {
         if (dice.oneIn(6)) {
             repeat("copy of a prefix", 1_000, followers::copy);
         }
+        Recipes recipes = new Recipes(this);
         for (int i = dice.oneIn(4) ? 0 : workload.contenders; i > 0; i--) {
-            Recipes recipes = new Recipes(this);
             repeat("recipe", workload.thinkMillis, () -> recipes.run(dice.oneOf(workload.recipes)));
+        }
+    }
+
+    /// Makes a strong read and a write now.
+    public void prompt() {
+        if (goesOn()) {
+            surroundings.threads.accept(
+                    () -> attempt(() -> store.reading(Consistency.STRONG).get(Writes.key(dice))));
+            surroundings.threads.accept(
+                    () -> attempt(() -> new Writes(this).run(Writes.Kind.MUTATION)));
+        }
+    }
+
+    private static void attempt(Runnable call) {
+        try {
+            call.run();
+        } catch (ConcordException e) {
+            if (e.code() == ErrorCode.INTERNAL) {
+                throw e;
+            }
         }
     }
 
@@ -94,13 +118,7 @@ public final class Application {
         running.add(name);
         surroundings.threads.accept(() -> {
             while (goesOn()) {
-                try {
-                    call.run();
-                } catch (ConcordException e) {
-                    if (e.code() == ErrorCode.INTERNAL) {
-                        throw e;
-                    }
-                }
+                attempt(call);
                 int pause = dice.oneIn(3) ? 0 : dice.below(3 * thinkMillis);
                 Scheduler.get().stall(patience(pause).toNanos() + 1_000_000);
             }

@@ -2,6 +2,7 @@ package concord.simulation.client;
 
 import concord.core.Entry;
 import concord.core.Range;
+import concord.core.recipe.KeptLease;
 import concord.simulation.RareState;
 import concord.simulation.model.State;
 import java.util.List;
@@ -13,7 +14,11 @@ import java.util.function.BooleanSupplier;
 public record Holds(Application app) {
 
     /// The last lease that a recipe has taken on each thread.
-    public static final ThreadLocal<Long> LEASE = ThreadLocal.withInitial(() -> 0L);
+    public static final ThreadLocal<Optional<KeptLease>> LEASE =
+            ThreadLocal.withInitial(Optional::empty);
+
+    /// A holder that is well watches its key.
+    private static final long NOTICE_NANOS = 500_000_000;
 
     /// Who may hold.
     ///
@@ -27,8 +32,9 @@ public record Holds(Application app) {
     ///
     /// @return whether it still holds at the end
     boolean hold(Rule rule, OptionalLong token, BooleanSupplier isHeld) {
-        long lease = LEASE.get();
+        long lease = LEASE.get().orElseThrow().id();
         own(lease).ifPresent(it -> requireTurn(it, rule, token));
+        long began = Application.now();
         long goneNanos = Long.MAX_VALUE;
         for (int i = app.dice.below(app.dice.oneOf(1, 10, 60)); i >= 0; i--) {
             boolean isGone = own(lease).isEmpty();
@@ -39,12 +45,34 @@ public record Holds(Application app) {
                 return false;
             } else if (isGone
                     && (!app.era.leases.mayBeBroken(lease)
-                            || now - goneNanos > app.workload.ttl.toNanos())) {
+                            || now - goneNanos
+                                    > (app.stalls.isWellSince(began)
+                                            ? NOTICE_NANOS
+                                            : app.workload.ttl.toNanos()))) {
                 app.timeline.fail("a holder says that it holds, but its key is gone");
             }
             Application.sleep(app.goesOn() ? 100 : 0);
         }
         return true;
+    }
+
+    /// Runs a call of a recipe, which must leave no lease behind, and lose none without a cause.
+    void around(Runnable call) {
+        long began = Application.now();
+        LEASE.remove();
+        try {
+            call.run();
+        } finally {
+            if (LEASE.get().filter(KeptLease::isHeld).isPresent()) {
+                app.timeline.fail("a recipe leaves a lease that it goes on renewing");
+            }
+        }
+        LEASE.get()
+                .filter(it -> app.stalls.isWellSince(began) && !app.era.leases.mayBeBroken(it.id()))
+                .ifPresent(it ->
+                        it.onLost(() ->
+                                app.timeline.fail(
+                                        "lease " + it.id() + " was lost without a cause")));
     }
 
     private Optional<Entry> own(long lease) {

@@ -5,11 +5,15 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Lifetime;
 import concord.core.Store;
+import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.recipe.Lock;
 import concord.testkit.HistoryClient;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /// The calls that every member must serve after the faults.
@@ -27,16 +31,44 @@ public record LastCalls(Application app) {
         }
         Store store = app.member.store().reading(Consistency.STRONG);
         String key = "last/" + app.workload.newName();
-        try (Watcher watcher = store.watch(Watch.key(key).only(Change.Type.EXPIRE))) {
-            store.put(key, true, Lifetime.ttl(Duration.ofMillis(10)));
-            if (watcher.poll(PATIENCE).isEmpty()) {
-                return "does not tell of an expired key";
-            }
-        }
+        store.put(key, false);
         HistoryClient client = app.era.clients.newClient(store);
         IntStream.range(0, Reads.REGISTERS).forEach(it -> client.get(app.era.prefix + it));
+        long began = Application.now();
+        burst(store, key);
+        String problem =
+                !expires(store, key)
+                        ? "does not tell of an expired key"
+                        : !locks(store) ? "grants no lock" : "";
+        if (!problem.isEmpty() && app.stalls.isWellSince(began)) {
+            app.timeline.fail("a member that is well " + problem);
+        }
+        return problem;
+    }
+
+    /// Calls that overlap, and then none that could wake a forgotten one.
+    private void burst(Store store, String key) {
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int i = app.dice.below(8); i >= 0; i--) {
+            calls.add(
+                    app.dice.oneIn(2)
+                            ? store.async().get(key)
+                            : store.async().put(key, Value.of(i)));
+            Application.sleep(app.dice.below(3));
+        }
+        calls.forEach(it -> it.exceptionally(_ -> null).join());
+    }
+
+    private static boolean expires(Store store, String key) {
+        try (Watcher watcher = store.watch(Watch.key(key).only(Change.Type.EXPIRE))) {
+            store.put(key, true, Lifetime.ttl(Duration.ofMillis(10)));
+            return watcher.poll(PATIENCE).isPresent();
+        }
+    }
+
+    private static boolean locks(Store store) {
         try (Lock.Held held = new Lock(store, "last", PATIENCE).acquire(PATIENCE).orElse(null)) {
-            return held == null ? "grants no lock" : "";
+            return held != null;
         }
     }
 }

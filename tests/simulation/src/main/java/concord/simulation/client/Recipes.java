@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// Uses the recipes, as one thread of an application.
+/// Uses the recipes. The threads of an application share it.
 final class Recipes {
 
     enum Kind {
@@ -49,6 +49,7 @@ final class Recipes {
     private final Store store;
     private final String name;
     private final Duration ttl;
+    private final FencedLock shared;
 
     Recipes(Application app) {
         this.app = app;
@@ -57,6 +58,7 @@ final class Recipes {
         this.store = dice.oneIn(3) ? likeAClient(app.store) : app.store;
         this.name = app.era.prefix + "recipe";
         this.ttl = app.workload.ttl;
+        this.shared = new Lock(store, name, ttl).forThreads();
     }
 
     /// A recipe cannot see that this store is embedded, and so joins a queue in two rounds.
@@ -75,10 +77,14 @@ final class Recipes {
     }
 
     void run(Kind kind) {
+        holds.around(() -> call(kind));
+    }
+
+    private void call(Kind kind) {
         Duration patience = app.patience(dice.oneOf(0, 6_000, 6_000));
         switch (kind) {
             case LOCK -> hold(new Lock(store, name, ttl).acquire(patience), Rule.ONE);
-            case REENTRANT_LOCK -> reenter(new Lock(store, name, ttl).forThreads(), patience);
+            case REENTRANT_LOCK -> reenter(shared, patience);
             case READ_WRITE_LOCK -> {
                 ReadWriteLock lock = new ReadWriteLock(store, name, ttl);
                 if (dice.oneIn(3)) {
@@ -141,8 +147,12 @@ final class Recipes {
     private void reenter(FencedLock lock, Duration patience) {
         try {
             if (lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
-                holds.hold(Rule.ONE, OptionalLong.of(lock.token()), () -> reenters(lock));
+                BooleanSupplier check = dice.oneIn(2) ? lock::isHeld : () -> reenters(lock);
+                boolean isKept = holds.hold(Rule.ONE, OptionalLong.of(lock.token()), check);
                 lock.unlock();
+                if (!isKept) {
+                    app.timeline.fail("a lock that was lost is unlocked without an exception");
+                }
             }
         } catch (IllegalStateException lost) {
             app.timeline.reach(RareState.LOCK_LOST);

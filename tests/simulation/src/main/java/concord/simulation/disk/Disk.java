@@ -35,6 +35,8 @@ public final class Disk {
     private long hangsUntil;
     private long fullUntil;
     private long failsUntil;
+    private int syncsToAction = -1;
+    private Runnable action = () -> {};
     private int refusedWrites;
     private int failedSyncs;
 
@@ -67,6 +69,12 @@ public final class Disk {
     /// No file can grow before this time.
     public void fillUntil(long nanos) {
         fullUntil = Math.max(fullUntil, nanos);
+    }
+
+    /// Runs an action when a sync begins, after so many others.
+    public void beforeSync(int others, Runnable then) {
+        syncsToAction = others;
+        action = then;
     }
 
     /// Some syncs fail before this time.
@@ -268,6 +276,9 @@ public final class Disk {
     }
 
     void sync(Inode file) throws IOException {
+        if (syncsToAction-- == 0) {
+            action.run();
+        }
         Scheduler scheduler = Scheduler.get();
         scheduler.stall(
                 syncNanos + scheduler.draw(scheduler.draw(100) == 0 ? 20 * syncNanos : syncNanos));

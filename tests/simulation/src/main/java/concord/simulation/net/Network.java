@@ -29,6 +29,7 @@ public final class Network {
     private final Map<Integer, String> hosts = new HashMap<>();
     final Map<Integer, TcpListener> listeners = new HashMap<>();
     final List<TcpSocket> sockets = new ArrayList<>();
+    private long lossEnd;
 
     /// @param latencyNanos the shortest time that a packet takes
     public Network(long latencyNanos) {
@@ -82,6 +83,23 @@ public final class Network {
                 socket.ended();
             }
         }
+    }
+
+    /// Makes some of a machine's connections lose all packets for good, as a firewall does that has
+    /// forgotten them. New connections work.
+    public void swallow(String host) {
+        sockets.stream()
+                .filter(it -> it.process.host().equals(host) && Scheduler.get().draw(3) == 0)
+                .forEach(TcpSocket::swallow);
+    }
+
+    /// The time at which the last lost packet is sent again, or was given up.
+    public long lossEnd() {
+        return lossEnd;
+    }
+
+    void loses(long untilNanos) {
+        lossEnd = Math.max(lossEnd, untilNanos);
     }
 
     /// Closes the sockets of a process that has ended.

@@ -42,6 +42,7 @@ public final class TcpSocket extends AbstractChannel {
     private boolean isConnected;
     private boolean isReading;
     private boolean hasEnded;
+    private boolean isSwallowed;
 
     /// Netty creates the connecting end.
     public TcpSocket() {
@@ -55,7 +56,18 @@ public final class TcpSocket extends AbstractChannel {
         network.sockets.add(this);
     }
 
+    void swallow() {
+        if (peer != null) {
+            isSwallowed = true;
+            peer.isSwallowed = true;
+        }
+    }
+
     private void send(Runnable arrival) {
+        if (isSwallowed) {
+            network.loses(Scheduler.get().now());
+            return;
+        }
         long latency = network.latency(link);
         outgoing.add(new Packet(Scheduler.get().now() + latency, arrival));
         if (outgoing.size() == 1) {
@@ -70,6 +82,7 @@ public final class TcpSocket extends AbstractChannel {
                         nanos,
                         () -> {
                             if (scheduler.now() < link.cutUntil) {
+                                network.loses(scheduler.now() + retryNanos);
                                 carryAfter(retryNanos, 2 * retryNanos);
                                 return;
                             }

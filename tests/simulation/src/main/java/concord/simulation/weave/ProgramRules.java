@@ -130,6 +130,8 @@ final class ProgramRules {
         String hooks = "world/Sizes.";
         replaceConstant(RAFT + "config/RaftSettings", 1L << 20, CodeBuilder::lconst_1);
         replaceConstant(RAFT + "net/Excerpt", 1024L, Hook.of(hooks + "entriesInAppend")::call);
+        replaceConstant(RAFT + "commit/GroupCommitter", 256 << 10, Hook.of(hooks + "batch")::call);
+        replaceConstant(RAFT + "commit/GroupCommitter", 16 << 10, code -> code.loadConstant(200));
         replaceConstant(RAFT + "disk/SegmentWriter", 1L << 20, CodeBuilder::lconst_1);
         replaceConstant(
                 RATIS + "server/raftlog/segmented/WorkerHooks",
@@ -152,6 +154,7 @@ final class ProgramRules {
         weaver.before(SERVER + "RaftServerImpl.start", hooks + "starts");
         weaver.after(SERVER + "RaftServerImpl.start", hooks + "started");
         weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
+        weaver.before(RAFT + "apply/LogMachine.notifyNotLeader", hooks + "stepsDown");
         weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
         weaver.before(SERVER + "RaftServerImpl.applyLogToStateMachine", hooks + "applies");
         weaver.after(RATIS + "server/raftlog/RaftLogBase.updateCommitIndex", hooks + "committed");
@@ -201,6 +204,7 @@ final class ProgramRules {
         weaver.after(CORE + "machine/Pending.<init>", hooks + "proposes");
         weaver.before(CORE + "machine/Pending.fail", hooks + "fails");
         weaver.afterWithResult(CORE + "store/Calls.withdraw", hooks + "withdraws");
+        weaver.after(RAFT + "commit/Backlog.add", hooks + "queues");
         weaver.before(RAFT + "read/AppliedIndex.advance", hooks + "advances");
         for (String barrier : List.of("RaftEngine.barrier", "RaftEngine.awaitedBarrier")) {
             weaver.before(RAFT + barrier, hooks + "reads");

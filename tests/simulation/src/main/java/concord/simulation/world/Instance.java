@@ -7,6 +7,7 @@ import concord.core.spi.Observer;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
 import concord.simulation.check.Replay;
+import concord.simulation.check.Stalls;
 import concord.simulation.client.Application;
 import concord.simulation.disk.Disk;
 import concord.simulation.kernel.Scheduler;
@@ -28,6 +29,7 @@ final class Instance implements Observer {
 
     final SimulatedProcess process;
     final Host host;
+    final Stalls stalls;
     private final World world;
     private final int refusedWritesBefore;
     private final int failedSyncsBefore;
@@ -49,6 +51,7 @@ final class Instance implements Observer {
         this.host = host;
         this.world = host.world;
         this.process = host.newProcess();
+        this.stalls = new Stalls(world.timeline, world::troubleEnd);
         this.refusedWritesBefore = host.disk.refusedWrites();
         this.failedSyncsBefore = host.disk.failedSyncs();
     }
@@ -116,6 +119,11 @@ final class Instance implements Observer {
                 .collect(Collectors.joining());
     }
 
+    /// Makes its clients call at once.
+    void prompt() {
+        Objects.requireNonNull(application).prompt();
+    }
+
     void start() {
         spawn(this::run);
     }
@@ -154,6 +162,7 @@ final class Instance implements Observer {
                 failed(String.valueOf(e.getMessage()), e);
             }
         }
+        stalls.closed();
         world.timeline.note("exits");
         end(false);
         stop.join().run();
@@ -166,6 +175,7 @@ final class Instance implements Observer {
                 world.era,
                 world.workload,
                 Objects.requireNonNull(machine),
+                stalls,
                 () -> member().isPresent(),
                 World.FAULTS_END,
                 this::spawn);
@@ -187,6 +197,7 @@ final class Instance implements Observer {
     }
 
     void end(boolean isSilent) {
+        world.stirs();
         process.kill();
         world.network.detach(process, isSilent);
         host.instance = null;
@@ -206,6 +217,7 @@ final class Instance implements Observer {
     /// address that the leader cannot reach may stop a member.
     private void failed(String reason, Throwable cause) {
         world.timeline.note("stops: " + reason);
+        world.stirs();
         host.downUntil = World.now() + 1_000 * World.MILLI;
         if (reason.contains("its clock or this member's is wrong")
                 && host.wallOffsetMillis < Nemesis.JUMP_MILLIS) {

@@ -12,6 +12,7 @@ final class Nemesis {
     private enum Fault {
         KILL,
         POWER_LOSS,
+        POWER_LOSS_IN_SYNC,
         BLACKOUT,
         BREAKDOWN,
         LOST_DISK,
@@ -25,6 +26,7 @@ final class Nemesis {
         ONE_WAY_CUT,
         DELAY,
         RESET,
+        BLACK_HOLE,
         HANGING_DISK,
         FULL_DISK,
         FAILING_SYNCS,
@@ -87,7 +89,10 @@ final class Nemesis {
                 .orElseGet(() -> dice.oneOf(world.hosts));
     }
 
+    /// Clients seldom call at such a moment by themselves.
     void reached(Moment moment, Host host) {
+        world.stirs();
+        world.open().filter(_ -> dice.oneIn(4)).forEach(Instance::prompt);
         if (World.now() < World.FAULTS_END
                 && moments.contains(moment)
                 && (world.hasFormed() || dice.oneIn(4))
@@ -140,6 +145,10 @@ final class Nemesis {
         lastFaultEnd = Math.max(lastFaultEnd, until);
     }
 
+    long lastFaultEnd() {
+        return lastFaultEnd;
+    }
+
     /// Whether the last fault ended at least so long ago.
     boolean isCalm(int millis) {
         return World.now() > lastFaultEnd + millis * World.MILLI;
@@ -173,6 +182,7 @@ final class Nemesis {
             return;
         }
         Fault fault = dice.oneOf(faults);
+        world.stirs();
         Host other = dice.oneOf(world.hosts);
         long millis =
                 switch (fault) {
@@ -189,6 +199,8 @@ final class Nemesis {
         switch (fault) {
             case KILL -> down(host, until).kill();
             case POWER_LOSS -> down(host, until).losePower();
+            case POWER_LOSS_IN_SYNC ->
+                    host.disk.beforeSync(dice.below(4), () -> losePowerSoon(host));
             case BLACKOUT ->
                     world.hosts.forEach(it -> down(it, dice.oneIn(3) ? until : 0).losePower());
             case BREAKDOWN -> {
@@ -222,6 +234,7 @@ final class Nemesis {
                                 host.name, it.name, dice.oneOf(1, 30, 400) * World.MILLI, until);
                     });
             case RESET -> world.network.reset(host.name);
+            case BLACK_HOLE -> world.network.swallow(host.name);
             case HANGING_DISK -> host.disk.hangUntil(until);
             case FULL_DISK -> host.disk.fillUntil(until);
             case FAILING_SYNCS -> host.disk.failSyncsUntil(until);
@@ -233,6 +246,19 @@ final class Nemesis {
         }
         if (millis > 0) {
             disturbs(until);
+        }
+    }
+
+    private void losePowerSoon(Host host) {
+        if (isActive() && !rests()) {
+            Scheduler.get()
+                    .spawn(
+                            process,
+                            () -> {
+                                world.timeline.note(host + " loses power in a sync");
+                                host.losePower();
+                                disturbs(World.now());
+                            });
         }
     }
 

@@ -85,7 +85,12 @@ public final class Probes {
         Host.current().beginAnew();
     }
 
+    public static void stepsDown() {
+        world().stirs();
+    }
+
     public static void stands(RaftServer.Division server) {
+        world().stirs();
         world().era.raft.stands(server, Host.current().disk);
     }
 

@@ -59,6 +59,7 @@ final class Scenario {
         }
         world.hosts.forEach(Host::supervise);
         world.wrongDisks.tick();
+        world.open().forEach(it -> it.stalls.check());
         World.sleep(TICK_MILLIS);
     }
 

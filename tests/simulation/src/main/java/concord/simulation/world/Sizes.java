@@ -4,14 +4,20 @@ import concord.simulation.Dice;
 import org.apache.ratis.util.SizeInBytes;
 
 /// The sizes of a seed, in place of those that are constants in the product.
-public record Sizes(int appendEntries, int segmentBytes, int chunkBytes, int snapshotLogBytes) {
+public record Sizes(
+        int batchBytes, int appendEntries, int segmentBytes, int chunkBytes, int snapshotLogBytes) {
 
     static Sizes choose(Dice dice) {
         return new Sizes(
+                dice.oneOf(150, 1000, 1 << 16),
                 dice.oneOf(1, 3, 20, 1024),
                 dice.oneOf(1024, 4096, 32768),
                 dice.oneOf(500, 1 << 16),
                 dice.oneOf(700, 4000, 1 << 20));
+    }
+
+    public static int batch() {
+        return Host.current().world.sizes.batchBytes;
     }
 
     public static long entriesInAppend() {

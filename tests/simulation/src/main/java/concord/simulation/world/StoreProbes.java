@@ -13,9 +13,11 @@ import concord.core.machine.StoreMachine;
 import concord.core.recipe.KeptLease;
 import concord.core.spi.Machine;
 import concord.core.spi.Position;
+import concord.core.spi.Proposal;
 import concord.simulation.check.Barriers;
 import concord.simulation.check.Era;
 import concord.simulation.check.Replay;
+import concord.simulation.check.Stalls;
 import concord.simulation.client.Holds;
 import concord.simulation.kernel.Scheduler;
 import java.util.Locale;
@@ -77,6 +79,10 @@ public final class StoreProbes {
         world().proposals.proposed(command);
     }
 
+    public static void queues(Object committer, Proposal proposal) {
+        instance().ifPresent(it -> it.stalls.begins(Stalls.Kind.WRITE, (Pending<?>) proposal));
+    }
+
     public static void withdraws(boolean isWithdrawn, Object calls, Pending<?> pending) {
         if (isWithdrawn) {
             world().proposals.settled(pending.command());
@@ -108,6 +114,11 @@ public final class StoreProbes {
         Era era = world().era;
         instance()
                 .ifPresent(at -> {
+                    at.stalls.begins(
+                            read.level() == Consistency.STRONG
+                                    ? Stalls.Kind.STRONG_READ
+                                    : Stalls.Kind.OTHER_READ,
+                            barrier);
                     var _ =
                             barrier.thenRun(
                                     () -> era.barriers.passes(read, at.process, at.appliedIndex));
@@ -131,7 +142,7 @@ public final class StoreProbes {
 
     /// Asks half of the holders at the very moment at which their TTL has passed.
     public static void keeps(KeptLease lease) {
-        Holds.LEASE.set(lease.id());
+        Holds.LEASE.set(Optional.of(lease));
         Era era = world().era;
         if (world().dice.oneIn(2)) {
             Thread.startVirtualThread(() -> {

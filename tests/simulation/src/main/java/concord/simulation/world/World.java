@@ -63,6 +63,7 @@ final class World {
     private final long discoveryLag;
     Era era;
     String founders = "";
+    private long troubleNanos;
     private int names;
     private int ports = 7000;
 
@@ -156,6 +157,7 @@ final class World {
                                 at.member()
                                         .ifPresent(member -> {
                                             timeline.note(what);
+                                            stirs();
                                             try {
                                                 command.accept(member);
                                                 timeline.note(what + ": done");
@@ -163,6 +165,16 @@ final class World {
                                                 timeline.note(what + ": " + e.getMessage());
                                             }
                                         })));
+    }
+
+    /// Records an event that may delay calls, and that is no fault.
+    void stirs() {
+        troubleNanos = now();
+    }
+
+    /// The end of the last fault, lost packet or such event.
+    long troubleEnd() {
+        return Math.max(troubleNanos, Math.max(nemesis.lastFaultEnd(), network.lossEnd()));
     }
 
     Host addHost() {
