@@ -35,9 +35,9 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The reason for Concord's own read barrier: the schedule of [StaleReadTest] on plain Ratis with
-/// `LINEARIZABLE` reads. The deposed leader returns a stale value. If this test fails, Ratis has
-/// fixed that, and ADR 12 can be reconsidered.
+/// The reason for Concord's own read barrier: on plain Ratis with `LINEARIZABLE` reads, a deposed
+/// leader that is cut off returns a stale value. If this test fails, Ratis has fixed that, and ADR
+/// 12 can be reconsidered.
 class RatisOwnReadTest {
 
     private static final TimeDuration SILENCE = TimeDuration.valueOf(2, TimeUnit.SECONDS);
