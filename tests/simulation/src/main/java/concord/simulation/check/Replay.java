@@ -6,6 +6,7 @@ import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.machine.StoreMachine;
 import concord.core.spi.Position;
+import concord.simulation.model.FirstReplies;
 import concord.simulation.model.Model;
 import concord.simulation.model.Revisions;
 import concord.simulation.model.State;
@@ -33,7 +34,7 @@ public final class Replay {
     private final Revisions revisions = new Revisions();
     private final NavigableMap<Long, State> states = new TreeMap<>();
     private final Map<Long, List<Step>> steps = new HashMap<>();
-    private final Map<String, Reply> firstReplies = new HashMap<>();
+    private final FirstReplies firstReplies = new FirstReplies();
     private final List<Listener> listeners = new ArrayList<>();
 
     /// Hears of each command once.
@@ -140,10 +141,10 @@ public final class Replay {
         private void advance() {
             Model model = new Model(newest(), at.logTimeMillis(), revisions, firstReplies);
             for (Step step : current) {
-                if (isReplaced) {
-                    remember(step);
-                } else {
+                if (!isReplaced) {
                     require(step, model.apply(step.command, step.reply));
+                } else if (step.command instanceof Command.Transact(Txn txn)) {
+                    firstReplies.add(txn, Instant.ofEpochMilli(at.logTimeMillis()), step.reply);
                 }
                 isReplaced |=
                         step.command instanceof RestoreCommand.Commit
@@ -155,13 +156,6 @@ public final class Replay {
                 adopt(at.index());
             } else {
                 states.put(at.index(), model.state());
-            }
-        }
-
-        private void remember(Step step) {
-            if (step.command instanceof Command.Transact(Txn txn)
-                    && step.reply instanceof Reply.ToTransact) {
-                txn.idempotencyKey().ifPresent(it -> firstReplies.putIfAbsent(it, step.reply));
             }
         }
 

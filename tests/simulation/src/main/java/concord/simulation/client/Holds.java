@@ -5,10 +5,12 @@ import concord.core.Range;
 import concord.core.recipe.KeptLease;
 import concord.simulation.RareState;
 import concord.simulation.model.State;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /// Holds a place in the queue of a recipe for a while, and compares it with the queue in the model.
 public record Holds(Application app) {
@@ -73,6 +75,21 @@ public record Holds(Application app) {
                         it.onLost(() ->
                                 app.timeline.fail(
                                         "lease " + it.id() + " was lost without a cause")));
+    }
+
+    /// A waiter that is well gives up when its time is over, and not before.
+    <T> Optional<T> acquire(Duration patience, Function<Duration, Optional<T>> call) {
+        long began = Application.now();
+        Optional<T> held = call.apply(patience);
+        Duration waited = Duration.ofNanos(Application.now() - began);
+        if (held.isEmpty()
+                && app.stalls.isWellSince(began)
+                && !app.era.leases.mayBeBroken(LEASE.get().orElseThrow().id())
+                && (waited.plusMillis(10).compareTo(patience) < 0
+                        || waited.minusSeconds(2).compareTo(patience) > 0)) {
+            app.timeline.fail("a waiter gives up after " + waited + " instead of " + patience);
+        }
+        return held;
     }
 
     private Optional<Entry> own(long lease) {

@@ -9,10 +9,12 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.recipe.Lock;
+import concord.core.recipe.Semaphore;
 import concord.testkit.HistoryClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -66,9 +68,16 @@ public record LastCalls(Application app) {
         }
     }
 
-    private static boolean locks(Store store) {
-        try (Lock.Held held = new Lock(store, "last", PATIENCE).acquire(PATIENCE).orElse(null)) {
-            return held != null;
-        }
+    /// All members come at about the same time, and so wait for each other.
+    private boolean locks(Store store) {
+        Optional<Runnable> release =
+                app.workload.recipes.contains(Recipes.Kind.SEMAPHORE)
+                        ? new Semaphore(store, "last", 2, PATIENCE)
+                                .acquire(PATIENCE)
+                                .map(it -> it::close)
+                        : new Lock(store, "last", PATIENCE).acquire(PATIENCE).map(it -> it::close);
+        Application.sleep(30);
+        release.ifPresent(Runnable::run);
+        return release.isPresent();
     }
 }

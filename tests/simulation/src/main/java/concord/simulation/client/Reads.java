@@ -9,6 +9,8 @@ import concord.core.Query;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.Watch;
+import concord.core.Watcher;
 import concord.core.auth.IssuedToken;
 import concord.core.auth.Permission;
 import concord.simulation.Dice;
@@ -16,9 +18,11 @@ import concord.simulation.RareState;
 import concord.simulation.model.Keys;
 import concord.simulation.model.State;
 import concord.testkit.HistoryClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Reads the store in every way, and compares each answer with the model's.
@@ -28,6 +32,7 @@ final class Reads {
         REGISTER,
         KEY,
         ASYNCHRONOUS,
+        SEVERAL,
         PAST,
         PAGES,
         STREAM,
@@ -59,6 +64,16 @@ final class Reads {
             case REGISTER -> registers.get(register(app));
             case KEY -> app.read(key, it -> it.get(key), it -> it.keys().get(key));
             case ASYNCHRONOUS -> app.read(key, it -> getLater(it, key), it -> it.keys().get(key));
+            case SEVERAL -> {
+                Range range = dice.oneIn(2) ? Range.all() : Writes.range(dice).withoutValues();
+                List<Key> keys = List.of(key, Key.of(Writes.DATA + "none"), Key.of(register(app)));
+                app.read(range, it -> it.count(range), it -> (long) it.keys().all(range).size());
+                app.read(range, it -> it.list(range), it -> it.keys().page(range));
+                app.read(
+                        keys,
+                        it -> List.copyOf(it.getAll(keys).values()),
+                        it -> keys.stream().flatMap(each -> it.keys().get(each).stream()).toList());
+            }
             case PAST -> {
                 long revision = Math.max(1, app.member.status().revision() + 1 - dice.below(12));
                 app.read(
@@ -160,19 +175,21 @@ final class Reads {
         }
     }
 
-    /// A right that was taken away before a strong read began does not allow it.
+    /// A right that was taken away before a strong read began does not allow it. A watch delivers
+    /// nothing once its member knows.
     private void readWith(IssuedToken token, Key key) {
+        Function<State, Boolean> mayRead =
+                it -> it.allows(token.token().id(), Permission.READ, key);
         long first = app.era.replay.index();
-        app.member
-                .as(token.secret())
-                .store()
-                .timeout(Application.TIMEOUT)
-                .reading(Consistency.STRONG)
-                .get(key);
-        app.require(
-                "the right of " + token + " to read",
-                first,
-                true,
-                it -> it.allows(token.token().id(), Permission.READ, key));
+        Store store = app.member.as(token.secret()).store().timeout(Application.TIMEOUT);
+        store.reading(Consistency.STRONG).get(key);
+        app.require("a read with " + token, first, true, mayRead);
+        try (Watcher watcher = store.watch(Watch.prefix(Writes.DATA))) {
+            Application.sleep(app.patience(dice.below(2_000)).toMillis());
+            first = app.index();
+            if (watcher.poll(Duration.ZERO).isPresent()) {
+                app.require("a change for " + token, first, true, mayRead);
+            }
+        }
     }
 }

@@ -83,19 +83,19 @@ final class Recipes {
     private void call(Kind kind) {
         Duration patience = app.patience(dice.oneOf(0, 6_000, 6_000));
         switch (kind) {
-            case LOCK -> hold(new Lock(store, name, ttl).acquire(patience), Rule.ONE);
+            case LOCK ->
+                    hold(holds.acquire(patience, new Lock(store, name, ttl)::acquire), Rule.ONE);
             case REENTRANT_LOCK -> reenter(shared, patience);
             case READ_WRITE_LOCK -> {
                 ReadWriteLock lock = new ReadWriteLock(store, name, ttl);
                 if (dice.oneIn(3)) {
-                    hold(lock.write(patience), Rule.ONE);
+                    hold(holds.acquire(patience, lock::write), Rule.ONE);
                 } else {
-                    hold(lock.read(patience), new Rule(1, "w"));
+                    hold(holds.acquire(patience, lock::read), new Rule(1, "w"));
                 }
             }
             case SEMAPHORE ->
-                    new Semaphore(store, name, PERMITS, ttl)
-                            .acquire(patience)
+                    holds.acquire(patience, new Semaphore(store, name, PERMITS, ttl)::acquire)
                             .ifPresent(it -> {
                                 hold(
                                         new Rule(PERMITS, ""),
@@ -146,7 +146,9 @@ final class Recipes {
 
     private void reenter(FencedLock lock, Duration patience) {
         try {
-            if (lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (patience.isZero()
+                    ? lock.tryLock()
+                    : lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
                 BooleanSupplier check = dice.oneIn(2) ? lock::isHeld : () -> reenters(lock);
                 boolean isKept = holds.hold(Rule.ONE, OptionalLong.of(lock.token()), check);
                 lock.unlock();

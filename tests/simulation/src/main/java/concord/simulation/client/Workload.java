@@ -34,7 +34,7 @@ public final class Workload {
         this.reads = dice.mix(List.of(Reads.Kind.values()));
         List<Recipes.Kind> all = List.of(Recipes.Kind.values());
         this.recipes = dice.oneIn(3) ? dice.mix(all) : List.of(Recipes.Kind.LOCK, dice.oneOf(all));
-        this.thinkMillis = dice.oneOf(150, 500, 1_500, 1_500, 3_000);
+        this.thinkMillis = dice.oneOf(150, 500, 1_000, 1_500, 3_000, 3_000);
         this.contenders = dice.oneOf(1, 1, 1, 3);
         this.largestValueBytes = dice.oneOf(0, 0, 1_500, 1_500, 1_500, 40_000);
         this.ttl = Duration.ofMillis(dice.oneOf(1_000, 3_000, 3_000));

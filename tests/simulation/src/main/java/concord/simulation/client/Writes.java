@@ -151,7 +151,7 @@ final class Writes {
                 switch (mutation) {
                     case Put put -> store.put(put);
                     case Delete delete -> store.delete(delete);
-                    default -> store.apply(mutation);
+                    default -> store.bulk(List.of(mutation));
                 };
     }
 

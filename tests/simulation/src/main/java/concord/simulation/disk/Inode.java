@@ -53,10 +53,15 @@ final class Inode implements BasicFileAttributes {
                 .forEach(at -> synced[at] = at < old.length ? old[at] : 0);
     }
 
-    /// The file has its old or its new length, and each sector its old or its new content.
+    /// The file has its old or its new length, and each sector its old or its new content. What was
+    /// only appended may also end at any byte.
     void losePower(SplittableRandom random) {
         children.values().forEach(it -> it.losePower(random));
-        if (!Arrays.equals(content, synced)) {
+        if (isAppended() && random.nextInt(3) == 0) {
+            int end = random.nextInt(used(synced), used(content));
+            synced = Arrays.copyOf(Arrays.copyOf(content, end), content.length);
+            content = synced.clone();
+        } else if (!Arrays.equals(content, synced)) {
             byte[] left =
                     Arrays.copyOf(
                             synced,
@@ -73,6 +78,22 @@ final class Inode implements BasicFileAttributes {
             content = left.clone();
         }
         dropped.clear();
+    }
+
+    private boolean isAppended() {
+        int old = used(synced);
+        return dropped.isEmpty()
+                && old < used(content)
+                && Arrays.equals(synced, 0, old, content, 0, old);
+    }
+
+    /// The length without the zeros at the end.
+    private static int used(byte[] bytes) {
+        int length = bytes.length;
+        while (length > 0 && bytes[length - 1] == 0) {
+            length--;
+        }
+        return length;
     }
 
     /// Takes on what another has now, durably.

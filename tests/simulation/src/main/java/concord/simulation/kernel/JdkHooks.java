@@ -61,7 +61,10 @@ public final class JdkHooks {
         if (!isSimulated()) {
             return System.nanoTime();
         }
-        return initializers > 0 ? 0 : UPTIME_NANOS + clock();
+        Task task = Scheduler.get().running();
+        return initializers > 0
+                ? 0
+                : UPTIME_NANOS + clock() - (task == null ? 0 : task.process.suspendedNanos);
     }
 
     public static long currentTimeMillis() {

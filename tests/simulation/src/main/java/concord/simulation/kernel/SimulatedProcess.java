@@ -17,6 +17,7 @@ public final class SimulatedProcess {
     final SortedMap<Integer, Thread> threads = new TreeMap<>();
     long pausedUntil;
     long wallOffsetMillis;
+    long suspendedNanos;
 
     /// @param host the name of its machine
     /// @param driftPerMillion how much faster than the true time its clocks run
@@ -45,6 +46,12 @@ public final class SimulatedProcess {
 
     public void pauseUntil(long nanos) {
         pausedUntil = Math.max(pausedUntil, nanos);
+    }
+
+    /// Pauses it, and stops its monotonic clock meanwhile.
+    public void suspendUntil(long nanos) {
+        suspendedNanos += Math.max(0, nanos - Math.max(pausedUntil, Scheduler.get().now()));
+        pauseUntil(nanos);
     }
 
     public void setWallOffset(long millis) {

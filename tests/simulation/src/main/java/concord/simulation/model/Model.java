@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,7 +29,7 @@ import java.util.TreeMap;
 public final class Model {
 
     private final Revisions revisions;
-    private final Map<String, Reply> firstReplies;
+    private final FirstReplies firstReplies;
     private final Instant now;
     private final SortedMap<Long, Lease> leases;
     private final SortedMap<String, Index> indexes;
@@ -40,9 +39,8 @@ public final class Model {
     private long floor;
 
     /// Begins a log entry, which first removes all that has expired.
-    ///
-    /// @param firstReplies by idempotency key
-    public Model(State before, long stamp, Revisions revisions, Map<String, Reply> firstReplies) {
+
+    public Model(State before, long stamp, Revisions revisions, FirstReplies firstReplies) {
         this.revisions = revisions;
         this.firstReplies = firstReplies;
         this.now = Instant.ofEpochMilli(Math.max(before.time(), stamp));
@@ -81,7 +79,8 @@ public final class Model {
     public Reply apply(Command command, Reply real) {
         return switch (command) {
             case Command.Write(Mutation<?> mutation) -> write(mutation);
-            case Command.Transact(Txn txn) -> once(txn);
+            case Command.Transact(Txn txn) ->
+                    firstReplies.find(txn, now, real).orElseGet(() -> once(txn));
             case Command.DeleteWhere(var query) -> {
                 List<Entry> found = keys.all(query);
                 remove(found, Change.Type.DELETE);
@@ -165,11 +164,8 @@ public final class Model {
     }
 
     private Reply once(Txn txn) {
-        Optional<String> key = txn.idempotencyKey().filter(_ -> !txn.onlyReads());
-        Reply reply = key.map(firstReplies::get).orElseGet(() -> transact(txn));
-        if (reply instanceof Reply.ToTransact) {
-            key.ifPresent(it -> firstReplies.put(it, reply));
-        }
+        Reply reply = transact(txn);
+        firstReplies.add(txn, now, reply);
         return reply;
     }
 

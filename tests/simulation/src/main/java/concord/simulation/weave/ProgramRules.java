@@ -125,13 +125,23 @@ final class ProgramRules {
                 NETTY + "channel/nio/NioEventLoopGroup", NETTY + "channel/DefaultEventLoopGroup");
     }
 
-    /// A few entries fill a segment, an append or a chunk, and call for a snapshot.
+    /// A few entries fill a batch, a window, a segment, an append or a chunk, and call for a
+    /// snapshot.
     private void sizes() {
         String hooks = "world/Sizes.";
         replaceConstant(RAFT + "config/RaftSettings", 1L << 20, CodeBuilder::lconst_1);
         replaceConstant(RAFT + "net/Excerpt", 1024L, Hook.of(hooks + "entriesInAppend")::call);
         replaceConstant(RAFT + "commit/GroupCommitter", 256 << 10, Hook.of(hooks + "batch")::call);
         replaceConstant(RAFT + "commit/GroupCommitter", 16 << 10, code -> code.loadConstant(200));
+        Hook window = Hook.of(hooks + "window");
+        replaceConstant(RAFT + "commit/InFlightBatches", 8L << 20, window::call);
+        replaceConstant(RAFT + "net/InFlightAppends", 1L << 20, window::call);
+        weaver.atEntry(
+                RAFT + "commit/PendingBudget.<init>",
+                code -> {
+                    window.call(code);
+                    code.lstore(2);
+                });
         replaceConstant(RAFT + "disk/SegmentWriter", 1L << 20, CodeBuilder::lconst_1);
         replaceConstant(
                 RATIS + "server/raftlog/segmented/WorkerHooks",
@@ -166,6 +176,7 @@ final class ProgramRules {
                 hooks + "truncates");
         weaver.after(
                 RATIS + "server/storage/RaftStorageMetadataFileImpl.persist", hooks + "storedVote");
+        weaver.after(RAFT + "apply/LogClock.<init>", hooks + "keepsTime");
         weaver.before(RAFT + "apply/LogClock.lead", hooks + "setsLogTime");
         weaver.after(
                 RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");

@@ -4,6 +4,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
+import concord.raft.apply.LogClock;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
 import concord.simulation.check.Replay;
@@ -40,6 +41,7 @@ final class Instance implements Observer {
 
     Replay.@Nullable Member machine;
     @Nullable Application application;
+    @Nullable LogClock clock;
 
     /// The last entry of any kind that it has applied.
     long appliedIndex = -1;

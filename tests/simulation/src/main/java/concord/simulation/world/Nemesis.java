@@ -3,7 +3,9 @@ package concord.simulation.world;
 import concord.simulation.Dice;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /// Injects the faults of a seed, at random times and at delicate moments. Each ends by itself,
 /// except some blocked logs, and a breakdown: see [Host#isBroken].
@@ -21,6 +23,7 @@ final class Nemesis {
         DAMAGED_FILE,
         DELETED_FILES,
         PAUSE,
+        SUSPEND,
         ISOLATION,
         PARTITION,
         ONE_WAY_CUT,
@@ -44,6 +47,10 @@ final class Nemesis {
         TRUNCATION
     }
 
+    /// These keep no running member from answering.
+    private static final Set<Fault> NO_HINDRANCE =
+            EnumSet.of(Fault.KILL, Fault.POWER_LOSS, Fault.BLACKOUT, Fault.CLOCK_JUMP);
+
     static final long JUMP_MILLIS = 3_600_000;
 
     private final World world;
@@ -59,6 +66,7 @@ final class Nemesis {
     private boolean isSuspended;
     private long restsUntil;
     private long lastFaultEnd;
+    private long lastHindranceEnd;
 
     Nemesis(World world, Dice dice) {
         this.world = world;
@@ -128,6 +136,7 @@ final class Nemesis {
         long nanos = dice.below(longestStallMillis) * World.MILLI;
         if (nanos > 100 * World.MILLI) {
             disturbs(World.now() + nanos);
+            lastHindranceEnd = Math.max(lastHindranceEnd, World.now() + nanos);
         }
         return nanos;
     }
@@ -143,6 +152,12 @@ final class Nemesis {
 
     void disturbs(long until) {
         lastFaultEnd = Math.max(lastFaultEnd, until);
+    }
+
+    /// Whether all running members have been able to answer each other for some seconds.
+    boolean isUnhindered() {
+        return World.now()
+                > Math.max(lastHindranceEnd, world.network.lossEnd()) + 3_000 * World.MILLI;
     }
 
     long lastFaultEnd() {
@@ -217,6 +232,10 @@ final class Nemesis {
             case DAMAGED_FILE -> world.wrongDisks.damage(host);
             case DELETED_FILES -> world.wrongDisks.wipe(host);
             case PAUSE -> host.running().ifPresent(it -> it.process.pauseUntil(until));
+            case SUSPEND ->
+                    host.running()
+                            .filter(it -> !it.leads())
+                            .ifPresent(it -> it.process.suspendUntil(until));
             case ISOLATION -> partition(List.of(host), until);
             case PARTITION ->
                     partition(
@@ -246,6 +265,9 @@ final class Nemesis {
         }
         if (millis > 0) {
             disturbs(until);
+        }
+        if (!NO_HINDRANCE.contains(fault)) {
+            lastHindranceEnd = Math.max(lastHindranceEnd, until);
         }
     }
 

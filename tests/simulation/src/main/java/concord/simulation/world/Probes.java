@@ -185,14 +185,39 @@ public final class Probes {
 
     public static void appliesCommands(Object machine, LogEntryProto entry) {
         world().era.time.applies(entry);
+        if (server().isEmpty()
+                && entry.getIndex() > world().era.replay.index()
+                && !Host.current().disk.hasSynced(entry.toByteArray())) {
+            world().timeline.fail("a standalone member applies an entry that is not synced");
+        }
     }
 
+    public static void keepsTime(LogClock clock) {
+        Host.current().running().ifPresent(it -> it.clock = clock);
+    }
+
+    /// A wall clock is the last resort.
     public static void setsLogTime(LogClock clock) {
+        if (!clock.isKnown()
+                && world().nemesis.isUnhindered()
+                && world().open().anyMatch(Probes::knowsTime)) {
+            world().timeline
+                    .fail(
+                            "a leader takes the time from its wall clock, although a running member knows it");
+        }
         if (!clock.isKnown() && world().era.time.restartsAt(clock.now())) {
 
             world().era.clients.timeJumps();
             world().era.leases.breaksAll();
         }
+    }
+
+    private static boolean knowsTime(Instance other) {
+        return !other.host.hasMoved
+                && other.host.isMember()
+                && world().era.configurations.isSteadyVoter(other.host.id)
+                && other.clock != null
+                && other.clock.isKnown();
     }
 
     public static void assertionFailed(Throwable failure) {
