@@ -31,6 +31,7 @@ module concord.core {
             concord.raft,
             org.apache.ratis;
     exports concord.core.log to
+            concord.audit,
             concord.cli,
             concord.multicast,
             concord.raft,

@@ -6,6 +6,7 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import concord.core.ConcordException;
 import concord.core.audit.AuditAnchor;
+import concord.core.log.QueuedLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ final class AuditWriter implements Runnable {
     /// and lost lines must still be logged.
     private static final Duration CLOSE_LIMIT = Duration.ofMillis(2500);
 
-    private final System.Logger log = System.getLogger("concord.audit");
+    private final System.Logger log = QueuedLogger.named("concord.audit");
     private final AuditQueue queue;
     private final LineWriter lines;
     private final Journal journal;

@@ -24,6 +24,7 @@ import concord.cli.shell.Release;
 import concord.cli.shell.Shell;
 import concord.cli.shell.Terminal;
 import concord.core.Settings;
+import concord.core.log.LogQueue;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -66,7 +67,9 @@ public final class Main {
                         System.err,
                         screens.contains("out"),
                         screens.contains("err"));
-        System.exit(new Main(terminal, System.getenv(), Path.of("")).run(arguments));
+        int exitCode = new Main(terminal, System.getenv(), Path.of("")).run(arguments);
+        LogQueue.shared().flush();
+        System.exit(exitCode);
     }
 
     /// Runs a command.

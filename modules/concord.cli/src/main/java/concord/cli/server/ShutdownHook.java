@@ -6,6 +6,8 @@ import concord.cli.shell.ExitCode;
 import concord.cli.shell.Terminal;
 import concord.core.ClusterSettings;
 import concord.core.Settings;
+import concord.core.log.LogQueue;
+import concord.core.log.QueuedLogger;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,7 +23,7 @@ final class ShutdownHook {
     /// The time after which a member with `cluster.leave-on-stop` gives up leaving.
     private static final Duration LEAVE_LIMIT = Duration.ofSeconds(20);
 
-    private final System.Logger log = System.getLogger("concord");
+    private final System.Logger log = QueuedLogger.named("concord");
     private final Server server;
     private final Duration limit;
     private final Terminal terminal;
@@ -70,6 +72,7 @@ final class ShutdownHook {
                 exitCode = ExitCode.FAILED;
             }
         }
+        LogQueue.shared().flush();
         terminal.out().flush();
         terminal.err().flush();
         Runtime.getRuntime().halt(exitCode);

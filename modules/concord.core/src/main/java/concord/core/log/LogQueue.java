@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// and a member that waited for it would stop voting.
 ///
 /// A full queue drops its oldest line, so that the reason for a stop is kept. The thread runs only
-/// while lines are waiting, and keeps the JVM alive until they are written.
+/// while lines are waiting. A second one keeps the JVM alive for them, but only for a second.
 public final class LogQueue {
 
     static final int MAX_LINES = 10_000;
@@ -36,13 +36,17 @@ public final class LogQueue {
         }
         lines.add(line);
         if (writer == null) {
-            writer =
-                    Thread.ofPlatform()
-                            .name("concord-log-lines")
-                            .daemon(false)
-                            .inheritInheritableThreadLocals(false)
-                            .start(this::writeAll);
+            try {
+                writer = thread().daemon().start(this::writeAll);
+                thread().daemon(false).start(this::flush);
+            } catch (OutOfMemoryError e) {
+                // The process has no thread to spare. The next line tries again.
+            }
         }
+    }
+
+    private static Thread.Builder.OfPlatform thread() {
+        return Thread.ofPlatform().name("concord-log-lines").inheritInheritableThreadLocals(false);
     }
 
     /// Whether the caller is the thread that writes the lines.

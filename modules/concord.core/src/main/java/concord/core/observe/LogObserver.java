@@ -38,8 +38,10 @@ public final class LogObserver implements Observer {
                 LogQueue.shared().flush(); // ahead of the application's next lines
             }
             case Event.Closed(var node) -> log.log(routine, "Member {0} is closed.", node);
-            case Event.Failed(var node, var reason, var cause) ->
-                    log.log(ERROR, "Member " + node + " has stopped: " + reason, cause);
+            case Event.Failed(var node, var reason, var cause) -> {
+                log.log(ERROR, "Member " + node + " has stopped: " + reason, cause);
+                LogQueue.shared().flush(); // the process may exit at once
+            }
             case Event.LeaderChanged(var node, var leader, var term) ->
                     log.log(
                             routine,

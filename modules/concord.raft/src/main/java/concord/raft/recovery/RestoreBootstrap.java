@@ -136,7 +136,7 @@ public final class RestoreBootstrap {
 
     /// Whether a majority has stored this member's id. One that runs with it has seen that.
     private boolean isAgreed(List<RestoreState> chosen, Set<Endpoint> places, int majority) {
-        if (chosen.isEmpty()) {
+        if (chosen.isEmpty() && own.isWaiting()) {
             return false;
         } else if (1 + count(chosen, own.cluster()) >= majority) {
             return true;
