@@ -74,15 +74,19 @@ public final class LogProgress implements AutoCloseable {
     /// Has Ratis apply the entries that were recorded as committed, without a leader. An entry with
     /// the same term and index has the same ones before it (Raft paper, §5.3).
     ///
-    /// @return the commit index afterwards
+    /// @return the commit index afterwards, or -1 if Ratis has closed, as after a removal
     public long recommit() throws IOException {
         TermIndex entry = committed.get();
-        RaftLog log = log();
-        if (entry.getIndex() > log.getLastCommittedIndex()
-                && entry.equals(log.getTermIndex(entry.getIndex()))) {
-            log.updateCommitIndex(entry.getIndex(), entry.getTerm(), false);
+        try {
+            RaftLog log = log();
+            if (entry.getIndex() > log.getLastCommittedIndex()
+                    && entry.equals(log.getTermIndex(entry.getIndex()))) {
+                log.updateCommitIndex(entry.getIndex(), entry.getTerm(), false);
+            }
+            return log.getLastCommittedIndex();
+        } catch (IllegalStateException closed) {
+            return -1;
         }
-        return log.getLastCommittedIndex();
     }
 
     /// The number of entries that are not known to be committed.

@@ -1,12 +1,15 @@
 package concord.raft.server;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.disk.LogProgress;
 import concord.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +51,25 @@ class LogCloseTest {
             log.close();
         }
         assertTrue(closing.join(Duration.ofSeconds(20)));
+    }
+
+    /// Ratis closes a member when a voter tells it of its removal, even while it opens. The member
+    /// must report that, and not a closed log.
+    @Test
+    void aClosedLogHasNothingToReplay(@TempDir Path directory, @TempDir Path notes)
+            throws Exception {
+        try (ScriptedFollower member = new ScriptedFollower(directory);
+                LogProgress progress =
+                        new LogProgress(
+                                member.division().getRaftServer(),
+                                member.division().getGroup().getGroupId(),
+                                notes)) {
+            member.append(1, null, ScriptedFollower.entry(1, 0), ScriptedFollower.entry(1, 1));
+            progress.recordCommit(TermIndex.valueOf(1, 1));
+            member.division().close();
+
+            assertEquals(-1, progress.recommit());
+        }
     }
 
     private static boolean isApplyingThreadAwaited() {
