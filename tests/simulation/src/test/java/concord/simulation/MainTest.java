@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,6 +51,28 @@ class MainTest {
                 run.details.matches(
                         "(?s).* leads in term .*tests/simulation/run --seeds \\d+ --bug no-fsync.*"),
                 run.details);
+    }
+
+    /// About half of all mutants are found at once.
+    @Test
+    void mutantsAreTriedOnASeedThatIsCleanWithoutThem() {
+        Run run = run("--seeds 1 --mutants 1..12");
+        assertEquals(0, run.exitCode, run.details);
+        assertTrue(run.lines.getFirst().startsWith("seed 1 ok "), run::toString);
+        assertEquals(
+                Set.of("found,", "SURVIVES", "NOT"),
+                run.lines.stream()
+                        .skip(1)
+                        .map(it -> it.replaceFirst("mutant \\d+ .*?\\): (\\S+).*", "$1"))
+                        .collect(Collectors.toSet()),
+                run::toString);
+    }
+
+    @Test
+    void aMutantBeyondTheLastIsRefused() {
+        Run run = run("--mutants 1000000");
+        assertEquals(2, run.exitCode);
+        assertTrue(run.details.contains("--mutants must be from 1 to "), run.details);
     }
 
     @Test

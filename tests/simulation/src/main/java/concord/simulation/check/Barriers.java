@@ -15,6 +15,8 @@ public record Barriers(Timeline timeline, RaftInvariants raft, Configurations co
     /// @param configuration the index of the configuration that was committed then
     public record Read(Consistency level, long index, long configuration, long nanos) {}
 
+    /// Notes what a read must see that begins now.
+    ///
     /// @param leaders the lowest commit index of the members that take themselves for the leader
     public Read begin(Consistency level, OptionalLong leaders) {
         long index =

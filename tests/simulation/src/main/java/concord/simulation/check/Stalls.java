@@ -1,8 +1,9 @@
 package concord.simulation.check;
 
 import concord.simulation.kernel.Scheduler;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -26,7 +27,7 @@ public final class Stalls {
 
     private final Timeline timeline;
     private final LongSupplier troubleEnd;
-    private final Map<CompletableFuture<?>, Call> open = new LinkedHashMap<>();
+    private final List<Call> open = new ArrayList<>();
     private final Map<Kind, Long> passedNanos = new EnumMap<>(Kind.class);
 
     /// @param troubleEnd the true time at which the last fault, election or change of members ends
@@ -37,10 +38,10 @@ public final class Stalls {
 
     public void begins(Kind kind, CompletableFuture<?> call) {
         long began = Scheduler.get().now();
-        open.put(call, new Call(kind, began));
+        open.add(new Call(kind, began));
         var _ =
                 call.whenComplete((_, failure) -> {
-                    open.remove(call);
+                    open.remove(new Call(kind, began));
                     if (failure == null
                             && began > troubleEnd.getAsLong()
                             && !hasPassed(kind, Long.MAX_VALUE)) {
@@ -61,7 +62,7 @@ public final class Stalls {
 
     /// Called periodically.
     public void check() {
-        for (Call call : open.values()) {
+        for (Call call : open) {
             if (Scheduler.get().now() - call.nanos > LIMIT_NANOS && isWellSince(call.nanos)) {
                 timeline.fail("a call stalls without a cause: " + call);
             }
@@ -71,7 +72,7 @@ public final class Stalls {
     /// A member that has closed has answered every call.
     public void closed() {
         if (!open.isEmpty()) {
-            timeline.fail("a closed member leaves calls waiting: " + open.values());
+            timeline.fail("a closed member leaves calls waiting: " + open);
         }
     }
 }

@@ -27,15 +27,16 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
 
     /// The entries of a range, in its order and without its limit.
     public List<Entry> all(Range range) {
-        int sign = range.descending() ? -1 : 1;
-        return (range.descending() ? entries.reversed() : entries)
-                .values().stream()
-                        .filter(it -> contains(range, it.key()))
-                        .filter(it ->
-                                range.after().stream()
-                                        .allMatch(cursor -> sign * it.key().compareTo(cursor) > 0))
-                        .map(it -> range.keysOnly() ? withValue(it, NO_VALUE) : it)
-                        .toList();
+        NavigableMap<Key, Entry> ordered = range.descending() ? entries.reversed() : entries;
+        return range
+                .after()
+                .map(cursor -> ordered.tailMap(cursor, false))
+                .orElse(ordered)
+                .values()
+                .stream()
+                .filter(it -> contains(range, it.key()))
+                .map(it -> range.keysOnly() ? withValue(it, NO_VALUE) : it)
+                .toList();
     }
 
     /// The results of a query, without its limit.
@@ -79,7 +80,8 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
     public static boolean contains(Range range, Key key) {
         return range.from().stream().allMatch(from -> key.compareTo(from) >= 0)
                 && range.to().stream()
-                        .allMatch(to -> key.compareTo(to) < (range.toInclusive() ? 1 : 0));
+                        .allMatch(to ->
+                                key.compareTo(to) < 0 || (range.toInclusive() && key.equals(to)));
     }
 
     static boolean holds(Predicate predicate, Entry entry) {

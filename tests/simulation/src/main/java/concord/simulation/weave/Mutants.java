@@ -72,7 +72,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
         return new SplittableRandom((seed << Integer.SIZE) + name.hashCode()).nextLong();
     }
 
-    /// @param numbers counted from 1
+    /// Takes the mutants with these numbers, which count from 1.
     public static Mutants sample(long seed, List<Integer> numbers) {
         List<Mutant> all = numbers.isEmpty() ? List.of() : all(seed);
         SortedMap<Integer, Mutant> chosen = new TreeMap<>();

@@ -164,7 +164,7 @@ final class ProgramRules {
         weaver.before(SERVER + "RaftServerImpl.start", hooks + "starts");
         weaver.after(SERVER + "RaftServerImpl.start", hooks + "started");
         weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
-        weaver.before(RAFT + "apply/LogMachine.notifyNotLeader", hooks + "stepsDown");
+        weaver.after(RAFT + "apply/LogMachine.notifyNotLeader", hooks + "stepsDown");
         weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
         weaver.before(SERVER + "RaftServerImpl.applyLogToStateMachine", hooks + "applies");
         weaver.after(RATIS + "server/raftlog/RaftLogBase.updateCommitIndex", hooks + "committed");

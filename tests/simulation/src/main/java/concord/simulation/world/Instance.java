@@ -43,6 +43,9 @@ final class Instance implements Observer {
     @Nullable Application application;
     @Nullable LogClock clock;
 
+    /// Whether it has been elected, and its engine has not yet been told of the end of that.
+    boolean believesToLead;
+
     /// The last entry of any kind that it has applied.
     long appliedIndex = -1;
 

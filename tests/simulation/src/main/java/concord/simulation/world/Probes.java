@@ -86,6 +86,7 @@ public final class Probes {
     }
 
     public static void stepsDown() {
+        Host.current().running().ifPresent(it -> it.believesToLead = false);
         world().stirs();
     }
 
@@ -96,6 +97,7 @@ public final class Probes {
 
     public static void leads(Object role, RaftServer.Division server) {
         world().era.raft.leads(server);
+        Host.current().running().ifPresent(it -> it.believesToLead = true);
         if (Host.current().wrong instanceof WrongDisk.Copy) {
             world().timeline.fail(Host.current() + " leads with a copy from the past");
         }

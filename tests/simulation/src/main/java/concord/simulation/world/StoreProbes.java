@@ -103,7 +103,8 @@ public final class StoreProbes {
     public static void reads(Object engine, Consistency level) {
         OptionalLong leaders =
                 world().hosts.stream()
-                        .flatMap(it -> it.running().filter(Instance::leads).stream())
+                        .flatMap(it -> it.running().stream())
+                        .filter(it -> it.believesToLead)
                         .mapToLong(Instance::committedIndex)
                         .min();
         READ.set(world().era.barriers.begin(level, leaders));
