@@ -1,5 +1,6 @@
 package concord.core;
 
+import concord.core.log.QueuedLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.function.Function;
 /// @param <T> the value type
 public final class WatchedMap<T> implements AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord");
+    private static final System.Logger LOG = QueuedLogger.named("concord");
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final Store store;

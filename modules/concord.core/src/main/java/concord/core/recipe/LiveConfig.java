@@ -13,6 +13,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.log.QueuedLogger;
 import concord.core.recipe.ConfigValues.Named;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -46,7 +47,7 @@ import java.util.function.Supplier;
 /// @param <T> the type of the object, which should be immutable and have `equals`
 public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
 
-    private static final System.Logger LOG = System.getLogger("concord");
+    private static final System.Logger LOG = QueuedLogger.named("concord");
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final long UNREAD = -1;
 

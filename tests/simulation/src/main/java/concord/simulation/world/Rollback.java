@@ -1,5 +1,6 @@
 package concord.simulation.world;
 
+import concord.core.Backup;
 import concord.core.Concord;
 import concord.core.Entry;
 import concord.core.Restored;
@@ -16,8 +17,8 @@ record Rollback(World world) {
     void run() {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         later(member -> {
-            member.backups().create(file);
-            later(other -> restore(other, file.toByteArray()));
+            Backup backup = member.backups().create(file);
+            later(other -> restore(other, backup, file.toByteArray()));
         });
     }
 
@@ -28,15 +29,16 @@ record Rollback(World world) {
         }
     }
 
-    private void restore(Concord member, byte[] file) {
+    /// A backup without a majority may have entries that were never committed.
+    private void restore(Concord member, Backup backup, byte[] file) {
         world.era.clients.restores();
 
         Restored restored = member.backups().restore(new ByteArrayInputStream(file));
         world.timeline.reach(RareState.RESTORED_WHILE_RUNNING);
         var revisions = world.era.replay.revisions();
-        var expected = revisions.at(restored.backup().revision()).map(Rollback::content);
+        var expected = revisions.at(backup.revision()).map(Rollback::content);
         var real = revisions.at(restored.revision()).map(Rollback::content);
-        if (real.isPresent() && !real.equals(expected)) {
+        if (backup.warning().isEmpty() && real.isPresent() && !real.equals(expected)) {
             world.timeline.fail("a restore gives " + real + ", but the backup had " + expected);
         }
     }
