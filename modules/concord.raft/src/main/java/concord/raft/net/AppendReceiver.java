@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.DirectLog;
@@ -35,8 +34,8 @@ public final class AppendReceiver {
     private volatile RaftServer.@Nullable Division division;
     private volatile long lastAppendNanos;
 
-    /// The newest append that had something to write. [RaftCalls] orders the access.
-    private Future<?> lastWrite = CompletableFuture.completedFuture(null);
+    /// [RaftCalls] orders the access.
+    private Future<?> truncation = CompletableFuture.completedFuture(null);
 
     /// @param committed the last entry that this member has ever known to be committed
     /// @param contradicted gets the index of such an entry that the leader lacks
@@ -57,6 +56,12 @@ public final class AppendReceiver {
                 && now.getInfo().isFollower()
                 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppendNanos)
                         < now.properties().minRpcTimeoutMs() * 3L / 4;
+    }
+
+    /// Succeeds once the files have followed the last truncation. Until then, Ratis' synced index
+    /// stands for the entries that were replaced.
+    Future<?> truncation() {
+        return truncation;
     }
 
     PeerService.Receiver open(RaftServer ratis, RaftOpening opening, PeerService.Caller leader) {
@@ -101,7 +106,6 @@ public final class AppendReceiver {
             }
             lastAppendNanos = System.nanoTime();
             if (!append.entries().isEmpty()) {
-                lastWrite = written;
                 stir.run();
             }
             commit(append);
@@ -145,14 +149,11 @@ public final class AppendReceiver {
                 throw new IOException("the leader lacks a committed entry");
             }
             lastAppendNanos = System.nanoTime();
-            boolean isResent = isResent(append);
-            if (isResent && !lastWrite.isDone()) {
-                throw new IOException(NOT_SYNCED);
-            }
+            TermIndex end = log().getLastEntryTermIndex();
             CompletableFuture<AppendReply> reply =
                     ratis.appendEntriesAsync(append.toRatis(opening)).thenApply(AppendReply::of);
-            if (!isResent && !append.entries().isEmpty()) {
-                lastWrite = reply;
+            if (end != null && !end.equals(log().getTermIndex(end.getIndex()))) {
+                truncation = reply;
             }
             var unused = reply.whenComplete(this::answer);
         }
@@ -190,19 +191,8 @@ public final class AppendReceiver {
         return differs;
     }
 
-    /// Ratis acknowledges such entries at once, even if they are still queued for the disk. Its
-    /// synced index does not tell either, while a truncation is queued before them.
-    private boolean isResent(Append append) {
-        if (append.entries().isEmpty()) {
-            return false;
-        }
-        LogEntryProto last = append.entries().getLast();
-        TermIndex own = log().getTermIndex(last.getIndex());
-        return own != null && own.getTerm() == last.getTerm();
-    }
-
-    /// After a truncation, Ratis reports entries at the replaced indexes as written before their
-    /// sync.
+    /// Ratis reports entries as written before their sync if they are resent, or if they have the
+    /// indexes of truncated ones.
     private boolean isSynced(AppendReply reply) {
         return reply.match() <= log().getFlushIndex();
     }
