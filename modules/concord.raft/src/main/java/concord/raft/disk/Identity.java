@@ -163,10 +163,10 @@ public final class Identity {
             try {
                 save();
             } catch (IOException full) {
-                Sync.force(path); // a disk that cannot sync would leave the file torn
                 int missing = attempted.length() - Math.toIntExact(Files.size(path));
                 Files.writeString(
                         path, "\n".repeat(Math.max(0, missing)), StandardOpenOption.APPEND);
+                Sync.force(path); // or a power loss could cut the new text to the old length
                 Files.writeString(path, attempted, StandardOpenOption.WRITE);
                 stored = attempted;
             }
