@@ -203,7 +203,7 @@ public final class Main implements Callable<Integer> {
                     }
                 });
         boolean isClean = summary.finish(err);
-        if (!mutantRanges.isEmpty()) {
+        if (!mutants.byNumber().isEmpty()) {
             mutation.run(
                     all,
                     out,

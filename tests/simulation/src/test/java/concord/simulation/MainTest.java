@@ -53,6 +53,12 @@ class MainTest {
                 run.details);
     }
 
+    @Test
+    void theMutantsOfAClassAreTried() {
+        Run run = run("--seeds 1 --in UpdaterHooks");
+        assertTrue(run.lines.getLast().matches("mutant \\d+ .*UpdaterHooks.*"), run::toString);
+    }
+
     /// About half of all mutants are found at once.
     @Test
     void mutantsAreTriedOnASeedThatIsCleanWithoutThem() {
