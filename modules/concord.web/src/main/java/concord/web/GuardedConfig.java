@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Helidon's configuration, with two hooks into its listener, which ends for good at the first
-/// failed `accept` and tells nobody.
+/// failed `accept` without a message.
 final class GuardedConfig extends WebServerConfig.BuilderBase<GuardedConfig, WebServerConfig> {
 
     private static final int SPARE_DESCRIPTORS = 3;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// One holder or waiter of a lock or an election, for those who operate an application.
+/// One holder or waiter of a lock or an election.
 ///
 /// @param kind the recipe
 /// @param name the name of the lock or election
