@@ -263,7 +263,8 @@ public final class LogMachine extends BaseStateMachine
     @Override
     public CompletableFuture<Void> truncate(long index) {
         try {
-            return progress().orElseThrow().beforeTruncation(index);
+            progress().orElseThrow().beforeTruncation(index);
+            return CompletableFuture.completedFuture(null);
         } catch (IOException e) {
             notifyLogFailed(e, null);
             throw new UncheckedIOException(e); // the next start would miss the entries
@@ -272,7 +273,13 @@ public final class LogMachine extends BaseStateMachine
 
     @Override
     public long replacedFrom() {
-        return progress().map(LogProgress::replacedFrom).orElse(Long.MAX_VALUE);
+        LogProgress known = progress;
+        return known == null ? Long.MAX_VALUE : known.replacedFrom();
+    }
+
+    @Override
+    public void truncated() {
+        progress().orElseThrow().afterTruncation();
     }
 
     /// Called by Ratis before it syncs the log.

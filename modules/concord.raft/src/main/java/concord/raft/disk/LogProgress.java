@@ -28,7 +28,7 @@ public final class LogProgress implements AutoCloseable {
     /// The truncations that wait for the log's thread. A sync before them is of replaced entries.
     private int queuedTruncations;
 
-    /// The first index that those remove, until the sync after them.
+    /// The first index that those remove.
     private volatile long replacedFrom = Long.MAX_VALUE;
 
     /// @param group the directory of the group, before it starts
@@ -124,7 +124,6 @@ public final class LogProgress implements AutoCloseable {
 
     private synchronized void recordSync(long index) throws IOException {
         if (queuedTruncations == 0) {
-            replacedFrom = Long.MAX_VALUE;
             synced.raise(index);
         }
     }
@@ -135,13 +134,10 @@ public final class LogProgress implements AutoCloseable {
     }
 
     /// Records that the entries from an index on are about to be replaced by unsynced ones.
-    ///
-    /// @return what Ratis waits for once it has removed them
-    public synchronized CompletableFuture<Void> beforeTruncation(long index) throws IOException {
+    public synchronized void beforeTruncation(long index) throws IOException {
         synced.lower(index - 1);
         queuedTruncations++;
         replacedFrom = Math.min(replacedFrom, index);
-        return new OnLogThread(this::recordTruncation);
     }
 
     /// The first index at which the files may still have replaced entries, or the largest long.
@@ -149,8 +145,11 @@ public final class LogProgress implements AutoCloseable {
         return replacedFrom;
     }
 
-    private synchronized void recordTruncation() {
-        queuedTruncations--;
+    /// Records that a truncation has reached the files.
+    public synchronized void afterTruncation() {
+        if (--queuedTruncations == 0) {
+            replacedFrom = Long.MAX_VALUE;
+        }
     }
 
     /// Work that runs when Ratis waits for it. Ratis has no other way to call a state machine on

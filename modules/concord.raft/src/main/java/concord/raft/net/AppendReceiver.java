@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -24,18 +23,12 @@ import org.jspecify.annotations.Nullable;
 /// notices, and acknowledges no entry that is not synced.
 public final class AppendReceiver {
 
-    /// The leader sends the entries again after its next heartbeat.
-    private static final String NOT_SYNCED = "the entries are not synced yet";
-
     private final LongSupplier committed;
     private final LongConsumer contradicted;
     private final Executor loop;
     private final Runnable stir;
     private volatile RaftServer.@Nullable Division division;
     private volatile long lastAppendNanos;
-
-    /// [RaftCalls] orders the access.
-    private Future<?> truncation = CompletableFuture.completedFuture(null);
 
     /// @param committed the last entry that this member has ever known to be committed
     /// @param contradicted gets the index of such an entry that the leader lacks
@@ -56,12 +49,6 @@ public final class AppendReceiver {
                 && now.getInfo().isFollower()
                 && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastAppendNanos)
                         < now.properties().minRpcTimeoutMs() * 3L / 4;
-    }
-
-    /// Succeeds once the files have followed the last truncation. Until then, Ratis' synced index
-    /// stands for the entries that were replaced.
-    Future<?> truncation() {
-        return truncation;
     }
 
     PeerService.Receiver open(RaftServer ratis, RaftOpening opening, PeerService.Caller leader) {
@@ -149,20 +136,18 @@ public final class AppendReceiver {
                 throw new IOException("the leader lacks a committed entry");
             }
             lastAppendNanos = System.nanoTime();
-            TermIndex end = log().getLastEntryTermIndex();
-            CompletableFuture<AppendReply> reply =
-                    ratis.appendEntriesAsync(append.toRatis(opening)).thenApply(AppendReply::of);
-            if (end != null && !end.equals(log().getTermIndex(end.getIndex()))) {
-                truncation = reply;
-            }
-            var unused = reply.whenComplete(this::answer);
+            var unused =
+                    ratis.appendEntriesAsync(append.toRatis(opening))
+                            .thenApply(AppendReply::of)
+                            .whenComplete(this::answer);
         }
 
         private void answer(@Nullable AppendReply reply, @Nullable Throwable failure) {
             if (reply == null) {
                 leader.refuse(String.valueOf(failure));
             } else if (!isSynced(reply)) {
-                leader.refuse(NOT_SYNCED);
+                leader.refuse(
+                        "the entries are not synced yet"); // it resends them after a heartbeat
             } else if (reply.call() != Append.NOTICE) {
                 leader.reply(reply.encoded());
             }

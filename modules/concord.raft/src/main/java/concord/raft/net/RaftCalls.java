@@ -9,10 +9,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -32,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// writes its entries later, and Ratis holds no lock in between. A vote for a new leader and that
 /// leader's entries can arrive in this gap, and the old leader's late entries would then overwrite
 /// committed ones. The lock is not held while an append waits for the disk.
-///
-/// It takes no request during a truncation. With a wrong synced index, the member would acknowledge
-/// a resent entry, drop the truncation for a snapshot, or lead and count its own entries too early.
 public final class RaftCalls {
 
     private static final int TURN_SECONDS = 5;
@@ -98,21 +92,12 @@ public final class RaftCalls {
                 .toByteArray();
     }
 
-    /// A hanging disk ends neither wait, and each caller's next attempt would park another thread.
-    private void takeTurn(Receiver receiver, byte[] message) throws IOException {
+    /// A hanging disk keeps the lock, and each caller's next attempt would park another thread.
+    private void awaitTurn() throws IOException {
         try {
             if (!lock.tryLock(TURN_SECONDS, TimeUnit.SECONDS)) {
-                throw new TimeoutException();
+                throw new IOException("this member still waits for its disk");
             }
-            try {
-                appends.truncation().get(TURN_SECONDS, TimeUnit.SECONDS);
-                begun.incrementAndGet();
-                receiver.receive(message);
-            } finally {
-                lock.unlock();
-            }
-        } catch (TimeoutException | ExecutionException e) {
-            throw new IOException("this member still waits for its disk", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while an earlier request is handled");
@@ -137,8 +122,7 @@ public final class RaftCalls {
             }
             try {
                 begun.incrementAndGet();
-                return appends.truncation().state() == Future.State.SUCCESS
-                        && receiver.receiveQuickly(message);
+                return receiver.receiveQuickly(message);
             } finally {
                 lock.unlock();
             }
@@ -152,7 +136,13 @@ public final class RaftCalls {
                 throw new IOException(why.get());
             }
             isAdmitted = true;
-            takeTurn(receiver, message);
+            awaitTurn();
+            try {
+                begun.incrementAndGet();
+                receiver.receive(message);
+            } finally {
+                lock.unlock();
+            }
         }
 
         @Override
