@@ -135,9 +135,9 @@ public final class LogProgress implements AutoCloseable {
 
     /// Records that the entries from an index on are about to be replaced by unsynced ones.
     public synchronized void beforeTruncation(long index) throws IOException {
-        synced.lower(index - 1);
         queuedTruncations++;
         replacedFrom = Math.min(replacedFrom, index);
+        synced.lower(index - 1); // last, since the bound must hold even if this fails
     }
 
     /// The first index at which the files may still have replaced entries, or the largest long.

@@ -2,6 +2,7 @@ package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -161,16 +162,26 @@ class TruncationTest {
     }
 
     @Test
-    void aTruncationThatFailsIsReported() throws IOException {
+    void aTruncationThatFailsEndsAllWriting() throws IOException {
         Path segment = storage.getStorageDir().getCurrentDir().toPath().resolve("log_4-5");
         Files.delete(segment);
         Files.createDirectory(segment);
 
-        CompletableFuture<Long> truncation = log.truncate(5);
+        CompletableFuture<Long> truncation =
+                log.append(entries(5, 6, 100, 1)).getFirst();
         released.complete(null);
 
         assertThrows(CompletionException.class, truncation::join);
         assertInstanceOf(IOException.class, failure.getNow(null));
+        assertEquals(4, log.getFlushIndex());
+        log.close(); // waits for the thread
+        assertFalse(Files.exists(segment.resolveSibling("log_inprogress_5")));
+    }
+
+    @Test
+    void theBoundHoldsIfItCannotBeRecorded() {
+        progress.close();
+        assertThrows(IOException.class, () -> progress.beforeTruncation(5));
         assertEquals(4, log.getFlushIndex());
     }
 }
