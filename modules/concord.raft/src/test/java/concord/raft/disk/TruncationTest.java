@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import concord.raft.net.StandIn;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.impl.DirectLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -100,7 +102,9 @@ class TruncationTest {
                         RaftStorage.StartupOption.FORMAT,
                         RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         storage.initialize();
-        progress = new LogProgress(null, id.getGroupId(), directory);
+        progress =
+                new LogProgress(
+                        StandIn.of(RaftServer.class, _ -> null), id.getGroupId(), directory);
         log =
                 SegmentedRaftLog.newBuilder()
                         .setMemberId(id)
@@ -167,8 +171,7 @@ class TruncationTest {
         Files.delete(segment);
         Files.createDirectory(segment);
 
-        CompletableFuture<Long> truncation =
-                log.append(entries(5, 6, 100, 1)).getFirst();
+        CompletableFuture<Long> truncation = log.append(entries(5, 6, 100, 1)).getFirst();
         released.complete(null);
 
         assertThrows(CompletionException.class, truncation::join);

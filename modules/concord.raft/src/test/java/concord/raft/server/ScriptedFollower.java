@@ -9,6 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -19,6 +20,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -47,6 +49,9 @@ public final class ScriptedFollower implements AutoCloseable {
     /// Runs on the thread that has loaded a snapshot, before Ratis learns of that.
     volatile Runnable afterLoad = () -> {};
 
+    /// Runs on the log's thread.
+    volatile Runnable beforeSync = () -> {};
+
     public ScriptedFollower(Path directory) throws IOException {
         this.directory = directory;
         this.server = start();
@@ -58,6 +63,7 @@ public final class ScriptedFollower implements AutoCloseable {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
         RaftServer started =
                 RaftServer.newBuilder()
@@ -136,6 +142,15 @@ public final class ScriptedFollower implements AutoCloseable {
         return server.installSnapshot(request.build()).getResult();
     }
 
+    /// Hands the leadership over to it.
+    void elect() throws IOException {
+        var request =
+                StartLeaderElectionRequestProto.newBuilder()
+                        .setServerRequest(head())
+                        .setLeaderLastEntry(log().getLastEntryTermIndex().toProto());
+        server.startLeaderElection(request.build());
+    }
+
     public RaftServer.Division division() throws IOException {
         return server.getDivision(group);
     }
@@ -162,6 +177,12 @@ public final class ScriptedFollower implements AutoCloseable {
             super.initialize(server, id, storage);
             snapshots.init(storage);
             reinitialize();
+        }
+
+        @Override
+        public CompletableFuture<Void> flush(long index) {
+            beforeSync.run();
+            return CompletableFuture.completedFuture(null);
         }
 
         @Override
