@@ -84,16 +84,7 @@ class ManyWaitersTest {
                         }));
     }
 
-    /// Also requires that the callers share their requests.
     private <T> List<T> together(int callers, IntFunction<Callable<T>> call) throws Exception {
-        List<T> results = atOnce(callers, call);
-        System.out.printf(
-                "%s callers: %.2f requests each%n", callers, 1.0 * requests.get() / callers);
-        assertTrue(requests.get() <= 5 * callers, requests + " requests");
-        return results;
-    }
-
-    private static <T> List<T> atOnce(int callers, IntFunction<Callable<T>> call) throws Exception {
         CyclicBarrier start = new CyclicBarrier(callers);
         List<Future<T>> all = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -110,6 +101,9 @@ class ManyWaitersTest {
         for (Future<T> it : all) {
             results.add(it.get());
         }
+        System.out.printf(
+                "%s callers: %.2f requests each%n", callers, 1.0 * requests.get() / callers);
+        assertTrue(requests.get() <= 5 * callers, requests + " requests");
         return results;
     }
 
@@ -189,7 +183,7 @@ class ManyWaitersTest {
     void moreReadersThanThereAreSeatsNeedNoPatience() throws Exception {
         ReadWriteLock lock = new ReadWriteLock(client, "table", TTL);
 
-        atOnce(
+        together(
                 300,
                 _ -> () -> hold(lock.read(Duration.ZERO).orElseThrow(), new AtomicInteger(), 1));
     }
