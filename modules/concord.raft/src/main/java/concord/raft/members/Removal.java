@@ -15,9 +15,9 @@ import org.apache.ratis.server.RaftConfiguration;
 /// Decides from a configuration whether this member was removed. The configuration is either the
 /// newest local one or another member's, since a removed member receives no more entries.
 ///
-/// Another member may lag, so its configuration counts only if it is newer than the local one. A
-/// member that never appeared in a locally applied configuration is joining, not removed: the first
-/// configurations it sees predate its addition.
+/// Another member may lag, so its configuration counts only if it is committed, and no older than
+/// the local one. A member that never appeared in a locally applied configuration is joining, not
+/// removed: the first configurations it sees predate its addition.
 public final class Removal {
 
     private final String node;
@@ -67,7 +67,8 @@ public final class Removal {
     boolean isToldBy(Handshake other, String cluster, RaftConfiguration own) {
         return wasIn
                 && other.cluster().equals(cluster)
-                && other.membersAt() > own.getLogEntryIndex()
+                && other.membersAt() != Handshake.NOWHERE
+                && other.membersAt() >= own.getLogEntryIndex()
                 && !other.members().isEmpty()
                 && isNone(other.members().stream().map(Peer::id));
     }

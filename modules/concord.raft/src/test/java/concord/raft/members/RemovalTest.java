@@ -52,6 +52,16 @@ class RemovalTest {
         assertFalse(removal.isToldBy(introduction(20, "n1", "n2"), "another", own));
     }
 
+    /// The leader sends it the last entry of the removal, but no longer the commit index.
+    @Test
+    void anotherMemberProvesThatTheRemovalInTheLogIsCommitted() {
+        removal.applied(configuration(10, "n1", "n2", "n3"));
+        RaftConfiguration own = configuration(20, "n1", "n2");
+        assertFalse(removal.isToldBy(own, 19));
+        assertFalse(removal.isToldBy(introduction(Handshake.NOWHERE, "n1", "n2"), CLUSTER, own));
+        assertTrue(removal.isToldBy(introduction(20, "n1", "n2"), CLUSTER, own));
+    }
+
     /// It was down, or cut off, when this member was added.
     @Test
     void aMemberThatIsBehindIsNotBelieved() {
