@@ -24,7 +24,7 @@ public final class Lock implements ReleasedLock {
     private final Store store;
     private final String name;
     private final Duration ttl;
-    private final String holder;
+    private final Value holder;
 
     /// Creates a handle to the named lock.
     ///
@@ -38,7 +38,7 @@ public final class Lock implements ReleasedLock {
         this.store = store;
         this.name = name;
         this.ttl = ttl;
-        this.holder = holder;
+        this.holder = holder.isEmpty() ? StoredValue.NULL : Value.of(holder);
     }
 
     /// Returns a handle to the same lock that acquires it under the given identity, which
@@ -57,13 +57,7 @@ public final class Lock implements ReleasedLock {
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Held> acquire(Duration patience) {
-        return QueueEntry.acquire(
-                        store,
-                        "locks/" + name + "/",
-                        holder.isEmpty() ? StoredValue.NULL : Value.of(holder),
-                        ttl,
-                        1,
-                        patience)
+        return QueueEntry.acquire(store, "locks/" + name + "/", holder, ttl, 1, patience)
                 .map(Held::new);
     }
 

@@ -60,19 +60,6 @@ public final class Json {
                     .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                     .build();
 
-    private static final JsonMapper MAPPER =
-            JsonMapper.builder(FACTORY)
-                    .addModules(new JavaTimeModule(), new Jdk8Module())
-                    .addModule(new SimpleModule("exact").setDeserializerModifier(new ExactValues()))
-                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-                    .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-                    .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                    .build();
-
     /// Parses stored JSON, which is already validated. The state machine must be able to read
     /// anything that was ever logged, so only the depth is limited, which no release has exceeded.
     private static final JsonFactory READER =
@@ -95,6 +82,24 @@ public final class Json {
                     .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .build();
+
+    /// Loaded only for an application's own types, since it takes a fifth of a second.
+    private static final class Binding {
+        static final JsonMapper MAPPER =
+                JsonMapper.builder(FACTORY)
+                        .addModules(new JavaTimeModule(), new Jdk8Module())
+                        .addModule(
+                                new SimpleModule("exact")
+                                        .setDeserializerModifier(new ExactValues()))
+                        .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                        .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                        .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                        .build();
+    }
 
     private Json() {}
 
@@ -266,7 +271,7 @@ public final class Json {
 
     static <T> T read(byte[] utf8, Class<T> type) {
         try {
-            return MAPPER.readValue(utf8, type);
+            return Binding.MAPPER.readValue(utf8, type);
         } catch (JsonProcessingException e) {
             throw misfit(type, BrokenJson.why(e));
         } catch (NumberFormatException e) {
@@ -286,11 +291,14 @@ public final class Json {
     ///
     /// @throws ConcordException.InvalidRequest if Jackson cannot serialize it
     public static byte[] write(Object object) {
+        if (object instanceof String text) {
+            return quote(text);
+        }
         try {
-            byte[] json = MAPPER.writeValueAsBytes(object);
+            byte[] json = Binding.MAPPER.writeValueAsBytes(object);
             // A serializer can write any bytes, and one name twice.
-            return object instanceof String || object instanceof Integer || object instanceof Long
-                    ? requireWholePairs(json)
+            return object instanceof Integer || object instanceof Long
+                    ? json
                     : minify(json, 0, json.length);
         } catch (JsonProcessingException e) {
             throw new ConcordException.InvalidRequest(
@@ -299,6 +307,16 @@ public final class Json {
                             + " as JSON: "
                             + e.getOriginalMessage());
         }
+    }
+
+    private static byte[] quote(String text) {
+        var out = new ByteArrayOutputStream(text.length() + 2);
+        try (JsonGenerator generator = FACTORY.createGenerator(out)) {
+            generator.writeString(text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return requireWholePairs(out.toByteArray());
     }
 
     private static ConcordException.InvalidRequest notJson(JsonProcessingException e) {

@@ -13,6 +13,9 @@ import java.util.Map;
 
 /// Reads and writes Jackson's trees without an `ObjectMapper`, whose classes are a tenth of what
 /// the start of a member costs.
+///
+/// A field with a scalar takes no recursive call. The JIT compiler would soon find these methods
+/// hot, and spend 0.4 s on inlining them into themselves.
 final class JsonTree {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -21,22 +24,24 @@ final class JsonTree {
 
     /// Reads the value at the parser's current token.
     static JsonNode read(JsonParser in) throws IOException {
+        if (in.isExpectedStartObjectToken()) {
+            ObjectNode object = NODES.objectNode();
+            for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+                object.set(name, in.nextToken().isStructStart() ? read(in) : readScalar(in));
+            }
+            return object;
+        } else if (in.isExpectedStartArrayToken()) {
+            ArrayNode array = NODES.arrayNode();
+            while (in.nextToken() != JsonToken.END_ARRAY) {
+                array.add(read(in));
+            }
+            return array;
+        }
+        return readScalar(in);
+    }
+
+    private static JsonNode readScalar(JsonParser in) throws IOException {
         return switch (in.currentToken()) {
-            case START_OBJECT -> {
-                ObjectNode object = NODES.objectNode();
-                for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-                    in.nextToken();
-                    object.set(name, read(in));
-                }
-                yield object;
-            }
-            case START_ARRAY -> {
-                ArrayNode array = NODES.arrayNode();
-                while (in.nextToken() != JsonToken.END_ARRAY) {
-                    array.add(read(in));
-                }
-                yield array;
-            }
             case VALUE_STRING -> NODES.textNode(in.getText());
             case VALUE_NUMBER_INT -> NODES.numberNode(in.getLongValue());
             case VALUE_NUMBER_FLOAT -> NODES.numberNode(in.getDoubleValue());
@@ -47,28 +52,35 @@ final class JsonTree {
     }
 
     static void write(JsonNode node, JsonGenerator out) throws IOException {
-        switch (node.getNodeType()) {
-            case OBJECT -> {
-                out.writeStartObject();
-                for (Map.Entry<String, JsonNode> field : node.properties()) {
-                    out.writeFieldName(field.getKey());
+        if (node.isObject()) {
+            out.writeStartObject();
+            for (Map.Entry<String, JsonNode> field : node.properties()) {
+                out.writeFieldName(field.getKey());
+                if (field.getValue().isContainerNode()) {
                     write(field.getValue(), out);
+                } else {
+                    writeScalar(field.getValue(), out);
                 }
-                out.writeEndObject();
             }
-            case ARRAY -> {
-                out.writeStartArray();
-                for (JsonNode element : node) {
-                    write(element, out);
-                }
-                out.writeEndArray();
+            out.writeEndObject();
+        } else if (node.isArray()) {
+            out.writeStartArray();
+            for (JsonNode element : node) {
+                write(element, out);
             }
+            out.writeEndArray();
+        } else {
+            writeScalar(node, out);
+        }
+    }
+
+    private static void writeScalar(JsonNode node, JsonGenerator out) throws IOException {
+        switch (node.getNodeType()) {
             case STRING -> out.writeString(node.textValue());
             case NUMBER -> out.writeNumber(node.asText());
             case BOOLEAN -> out.writeBoolean(node.booleanValue());
             case NULL -> out.writeNull();
-            case BINARY, MISSING, POJO ->
-                    throw new IllegalArgumentException(node.getNodeType() + " is not JSON");
+            default -> throw new IllegalArgumentException(node.getNodeType() + " is not JSON");
         }
     }
 }
