@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -98,6 +98,7 @@ class RatisShortcutsTest {
                         .anyMatch(it -> it.getName().contains("JvmPauseMonitor")));
     }
 
+    /// Only when the leader's own sync is the last is the event thread needed.
     @Test
     void theNetworkThreadCommits() throws ReflectiveOperationException {
         Object role =
@@ -105,15 +106,14 @@ class RatisShortcutsTest {
                         ((AtomicReference<?>) field(leader, "role", "leaderState")).get());
         Object event = field(role, "updateCommitEvent");
         Runnable commit = (Runnable) field(event, "handler");
-        Set<String> threads = ConcurrentHashMap.newKeySet();
-        Runnable recorded =
+        AtomicInteger events = new AtomicInteger();
+        Runnable counted =
                 () -> {
-                    threads.add(Thread.currentThread().getName());
+                    events.incrementAndGet();
                     commit.run();
                 };
-        Hidden.declared(event, "handler").set(event, recorded);
-        IntStream.range(0, 3).forEach(_ -> write());
-        assertTrue(
-                threads.stream().anyMatch(it -> it.startsWith("concord-net")), threads::toString);
+        Hidden.declared(event, "handler").set(event, counted);
+        IntStream.range(0, 100).forEach(_ -> write());
+        assertTrue(events.get() < 90, events::toString);
     }
 }

@@ -180,7 +180,10 @@ final class Appender extends LogAppenderBase {
             if (isUrgent) {
                 sendNotice();
             }
-            sendEntries(getRaftLog().getNextIndex() - 1);
+            long last = OpenSegment.end(getRaftLog());
+            if (getFollower().getNextIndex() <= last) {
+                sendEntries(last);
+            }
             if (!isUrgent && !notices.isTold(known())) {
                 noticeSoon();
             }
@@ -210,7 +213,7 @@ final class Appender extends LogAppenderBase {
             if (next > last) {
                 return;
             }
-            TermIndex previous = getPrevious(next);
+            TermIndex previous = before(next);
             if (previous == null || !OpenSegment.has(getRaftLog(), next)) {
                 Endpoint to = address();
                 isCatchingUp = true;
@@ -219,6 +222,12 @@ final class Appender extends LogAppenderBase {
                 send(Excerpt.read(getRaftLog(), previous, next, last));
             }
         }
+    }
+
+    /// The entry before an index, which the log must have reached. Those of this leader's own term
+    /// need no look into the log.
+    private @Nullable TermIndex before(long next) {
+        return next > begunAt ? TermIndex.valueOf(term, next - 1) : getPrevious(next);
     }
 
     /// Runs on the appender's thread.
@@ -307,7 +316,7 @@ final class Appender extends LogAppenderBase {
 
     private void sendNotice() {
         long index = known();
-        TermIndex previous = notices.notice(index) ? getPrevious(index + 1) : null;
+        TermIndex previous = notices.notice(index) ? before(index + 1) : null;
         if (previous != null) {
             entries().send(request(List.of(), previous, Append.NOTICE).encoded());
         }

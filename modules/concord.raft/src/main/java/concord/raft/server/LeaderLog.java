@@ -9,7 +9,7 @@ import org.apache.ratis.server.impl.DirectLog;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// Puts each of Concord's entries straight into the leader's log (ADR 34). Ratis commits it.
+/// Puts each of Concord's entries straight into the leader's log (ADR 34).
 ///
 /// Term and role change only under the member's monitor, and Ratis appends its own entries under it
 /// too. So an entry gets the next index, and the term in which this member leads.

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.apache.ratis.conf.RaftProperties;
@@ -87,6 +88,25 @@ class LogWorkerTest {
         long before = writeCalls();
         openSegment().close();
         assertTrue(writeCalls() - before >= (4 << 20) / (32 << 10));
+    }
+
+    @Test
+    void theSizeIsReadOnlyAfterAPreallocation() throws Exception {
+        Path file = directory.resolve("segment");
+        LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(1);
+        entry.getStateMachineLogEntryBuilder().setLogData(ByteString.copyFrom(new byte[900 << 10]));
+        try (var segment = openSegment()) {
+            for (int i = 0; i < 6; i++) {
+                segment.write(entry.build());
+            }
+            assertEquals(8 << 20, Files.size(file));
+
+            try (FileChannel other = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                other.truncate(0);
+            }
+            segment.write(LogEntryProto.newBuilder().setTerm(1).build());
+            assertEquals(0, Files.size(file));
+        }
     }
 
     private static long writeCalls() throws IOException {

@@ -63,7 +63,10 @@ public enum Bug {
     FOREIGN_LOG,
     BLIND_APPEND,
     SHORT_CONFIGURATION,
-    EARLY_ACKNOWLEDGEMENT;
+    EARLY_ACKNOWLEDGEMENT,
+    MINORITY_COMMIT,
+
+    UNSETTLED_COMMIT;
 
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
 
@@ -193,6 +196,10 @@ public enum Bug {
             case BLIND_APPEND -> pass(weaver, RAFT + "net/ShortWay.continues");
             case SHORT_CONFIGURATION -> pass(weaver, RAFT + "net/ShortWay.hasOnlyData");
             case EARLY_ACKNOWLEDGEMENT -> pass(weaver, RAFT + "net/AppendReceiver.isSynced");
+            case MINORITY_COMMIT ->
+                    weaver.returns(SERVER + "CommitHooks.majorityOf", CodeBuilder::iconst_1);
+
+            case UNSETTLED_COMMIT -> pass(weaver, SERVER + "CommitHooks.isSettled");
             case WALL_CLOCK_EXPIRY ->
                     weaver.returns(
                             RAFT + "apply/LogClock.now",

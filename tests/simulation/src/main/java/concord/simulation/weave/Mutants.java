@@ -55,7 +55,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                             "FencedLock KeptLease KeyWatch Places QueueEntry Updates Waiters"),
                     Map.entry(
                             SERVER,
-                            "ConfigurationHooks DirectLog MemberHooks ServerHooks UpdaterHooks VoteHooks"),
+                            "CommitHooks ConfigurationHooks DirectLog MemberHooks UpdaterHooks VoteHooks"),
                     Map.entry(RATIS + "server/raftlog/segmented/", "WorkerHooks"));
 
     /// All mutants, in the order that a seed gives them. A change of the code moves only the
