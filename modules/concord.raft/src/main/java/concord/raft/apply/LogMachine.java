@@ -262,19 +262,19 @@ public final class LogMachine extends BaseStateMachine
     /// Called by Ratis before it queues a truncation of the log.
     @Override
     public CompletableFuture<Void> truncate(long index) {
-        try {
-            progress().orElseThrow().beforeTruncation(index);
-            return CompletableFuture.completedFuture(null);
-        } catch (IOException e) {
-            notifyLogFailed(e, null);
-            throw new UncheckedIOException(e); // the next start would miss the entries
-        }
+        progress().orElseThrow().beforeTruncation(index);
+        return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public long replacedFrom() {
         LogProgress known = progress;
         return known == null ? Long.MAX_VALUE : known.replacedFrom();
+    }
+
+    @Override
+    public void truncating() throws IOException {
+        progress().orElseThrow().requireLowered();
     }
 
     @Override

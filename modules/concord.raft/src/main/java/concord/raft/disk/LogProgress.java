@@ -12,6 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.function.CheckedRunnable;
+import org.jspecify.annotations.Nullable;
 
 /// Log state that Ratis loses on restart: which entries were committed, and how far the log is
 /// synced.
@@ -30,6 +31,8 @@ public final class LogProgress implements AutoCloseable {
 
     /// The first index that those remove.
     private volatile long replacedFrom = Long.MAX_VALUE;
+
+    private @Nullable IOException notLowered;
 
     /// @param group the directory of the group, before it starts
     public LogProgress(RaftServer server, RaftGroupId id, Path group) throws IOException {
@@ -133,11 +136,23 @@ public final class LogProgress implements AutoCloseable {
         synced.raise(index);
     }
 
-    /// Records that the entries from an index on are about to be replaced by unsynced ones.
-    public synchronized void beforeTruncation(long index) throws IOException {
+    /// Records that the entries from an index on are about to be replaced by unsynced ones. Ratis
+    /// has dropped them from memory already, so a failure is left to [#requireLowered].
+    public synchronized void beforeTruncation(long index) {
         queuedTruncations++;
         replacedFrom = Math.min(replacedFrom, index);
-        synced.lower(index - 1); // last, since the bound must hold even if this fails
+        try {
+            synced.lower(index - 1);
+        } catch (IOException e) {
+            notLowered = e;
+        }
+    }
+
+    /// Throws if the files must not be truncated, since the next start would miss the entries.
+    public synchronized void requireLowered() throws IOException {
+        if (notLowered != null) {
+            throw notLowered;
+        }
     }
 
     /// The first index at which the files may still have replaced entries, or the largest long.

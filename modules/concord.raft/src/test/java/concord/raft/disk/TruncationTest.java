@@ -1,17 +1,18 @@
 package concord.raft.disk;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import concord.raft.Durable;
 import concord.raft.net.StandIn;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
@@ -66,8 +67,13 @@ class TruncationTest {
 
         @Override
         public CompletableFuture<Void> truncate(long index) {
-            assertDoesNotThrow(() -> progress.beforeTruncation(index));
+            progress.beforeTruncation(index);
             return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void truncating() throws IOException {
+            progress.requireLowered();
         }
 
         @Override
@@ -182,9 +188,18 @@ class TruncationTest {
     }
 
     @Test
-    void theBoundHoldsIfItCannotBeRecorded() {
+    void aTruncationThatCannotBeRecordedLeavesTheFilesAlone() throws IOException {
+        Path current = storage.getStorageDir().getCurrentDir().toPath();
+        Set<Path> before = Set.copyOf(Durable.list(current));
         progress.close();
-        assertThrows(IOException.class, () -> progress.beforeTruncation(5));
+
+        CompletableFuture<Long> truncation = log.append(entries(5, LAST + 2, 100, 1)).getFirst();
+        released.complete(null);
+
+        assertThrows(CompletionException.class, truncation::join);
+        assertInstanceOf(IOException.class, failure.getNow(null));
         assertEquals(4, log.getFlushIndex());
+        log.close();
+        assertEquals(before, Set.copyOf(Durable.list(current)));
     }
 }
