@@ -3,6 +3,7 @@ package concord.raft.server;
 import static concord.raft.server.ScriptedFollower.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.Hidden;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +97,18 @@ class NewestConfigurationTest {
         assertNull(member.log().getTermIndex(4));
         member.append(3, entry(3, 5), entry(3, 6));
         assertVoters("c");
+    }
+
+    /// The leader may send it again before the member has stopped.
+    @Test
+    void noSnapshotIsInstalledOverFilesThatCouldNotBeTruncated() throws Exception {
+        member.failsToTruncate = true;
+        assertThrows(
+                CompletionException.class,
+                () -> member.install(3, entry(3, 3), entry(2, 2, "b"), true));
+        assertEquals(
+                InstallSnapshotResult.IN_PROGRESS,
+                member.install(3, entry(3, 3), entry(2, 2, "b"), true));
     }
 
     @Test

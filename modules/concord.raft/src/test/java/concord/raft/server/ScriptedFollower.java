@@ -27,6 +27,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.impl.DirectLog;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -51,6 +52,8 @@ public final class ScriptedFollower implements AutoCloseable {
 
     /// Runs on the log's thread.
     volatile Runnable beforeSync = () -> {};
+
+    volatile boolean failsToTruncate;
 
     public ScriptedFollower(Path directory) throws IOException {
         this.directory = directory;
@@ -168,7 +171,8 @@ public final class ScriptedFollower implements AutoCloseable {
         server.close();
     }
 
-    private final class Stateless extends BaseStateMachine {
+    private final class Stateless extends BaseStateMachine implements DirectLog.Machine {
+        private volatile long replacedFrom = Long.MAX_VALUE;
         private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
 
         @Override
@@ -184,6 +188,32 @@ public final class ScriptedFollower implements AutoCloseable {
             beforeSync.run();
             return CompletableFuture.completedFuture(null);
         }
+
+        @Override
+        public CompletableFuture<Void> truncate(long index) {
+            replacedFrom = index;
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void truncating() throws IOException {
+            if (failsToTruncate) {
+                throw new IOException("the test fails this truncation");
+            }
+        }
+
+        @Override
+        public void truncated() {
+            replacedFrom = Long.MAX_VALUE;
+        }
+
+        @Override
+        public long replacedFrom() {
+            return replacedFrom;
+        }
+
+        @Override
+        public void applyCommitted(LogEntryProto entry) {}
 
         @Override
         public void pause() {
