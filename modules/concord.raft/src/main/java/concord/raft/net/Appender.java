@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// appender only does what may block: it reads old entries from disk, and sends snapshots.
 ///
 /// Entries and commit notices use the bulk connection, and heartbeats the other one, so a large
-/// entry on a slow link causes no election. [CommitNotices] decides when a notice is due.
+/// entry on a slow link causes no election. [DueEntries] and [CommitNotices] decide when each is
+/// due.
 ///
 /// A learner gets only committed entries, and so needs no notices. Unless its callers wait, it gets
 /// them at most every 20 ms, which bounds the leader's work for many learners.
@@ -69,6 +70,7 @@ final class Appender extends LogAppenderBase {
     // Confined to the loop.
     private final InFlightAppends inFlight = new InFlightAppends();
     private final CommitNotices notices = new CommitNotices(System.nanoTime());
+    private final DueEntries due = new DueEntries(System.nanoTime());
     private @Nullable Endpoint address;
     private Connection.@Nullable Stream entries;
     private Connection.@Nullable Stream heartbeats;
@@ -90,6 +92,7 @@ final class Appender extends LogAppenderBase {
     /// When entries were last sent.
     private long sentNanos = System.nanoTime();
 
+    private boolean votes = true;
     private boolean isAdvanceScheduled;
 
     Appender(
@@ -172,7 +175,8 @@ final class Appender extends LogAppenderBase {
             if (!isRunning() || isProbing) {
                 return;
             }
-            if (isLearner()) {
+            votes = !isLearner();
+            if (!votes) {
                 advanceLearner();
                 return;
             }
@@ -180,9 +184,9 @@ final class Appender extends LogAppenderBase {
             if (isUrgent) {
                 sendNotice();
             }
-            long last = OpenSegment.end(getRaftLog());
-            if (getFollower().getNextIndex() <= last) {
-                sendEntries(last);
+            release(isUrgent);
+            if (getFollower().getNextIndex() <= due.last()) {
+                sendEntries(due.last());
             }
             if (!isUrgent && !notices.isTold(known())) {
                 noticeSoon();
@@ -190,6 +194,27 @@ final class Appender extends LogAppenderBase {
         } catch (IOException | RuntimeException e) {
             resend(e); // Ratis also throws when this member has just lost leadership
         }
+    }
+
+    private void release(boolean isUrgent) {
+        long end = OpenSegment.end(getRaftLog());
+        if (end > due.last()) {
+            boolean isNeeded = isUrgent || !parts.followers().isAwaitedByMajority(end);
+            long left = due.offer(end, isNeeded, System.nanoTime());
+            if (left > 0) {
+                advanceAfter(left);
+            }
+        }
+    }
+
+    /// Whether the follower was a voter when this appender last looked. Called on the loop.
+    boolean votes() {
+        return votes && !hasEnded;
+    }
+
+    /// Whether the follower keeps up, and its callers wait for this entry. Called on the loop.
+    boolean awaits(long index) {
+        return awaited.get() >= index && !isProbing && !isCatchingUp;
     }
 
     private boolean isLearner() {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /// the next one then carries the commit, or a notice 10 ms after the last acknowledgement.
 final class CommitNotices {
 
-    private static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int AWAITED_AFTER_OWN = 8;
 
     /// The commit index in the last notice, and in the last request of any kind.

@@ -25,6 +25,18 @@ public final class Followers {
         }
     }
 
+    /// Whether callers wait for an entry on so many voters that these and the leader are a
+    /// majority. It only decides when to send. Called on the network thread.
+    boolean isAwaitedByMajority(long index) {
+        int margin = 1;
+        for (Appender appender : appenders.values()) {
+            if (appender.votes()) {
+                margin += appender.awaits(index) ? 1 : -1;
+            }
+        }
+        return margin > 0;
+    }
+
     /// The last entry that a follower has acknowledged to this member, in the term of its latest
     /// leadership.
     ///
