@@ -172,10 +172,10 @@ final class Appender extends LogAppenderBase {
     /// Sends whatever is due.
     private void advance() {
         try {
+            votes = !isLearner();
             if (!isRunning() || isProbing) {
                 return;
             }
-            votes = !isLearner();
             if (!votes) {
                 advanceLearner();
                 return;

@@ -4,10 +4,11 @@ package concord.raft.net;
 ///
 /// A caller on a follower waits for that follower's own sync. If it and the leader are a majority,
 /// a third voter cannot make the write faster. In a stream of such entries, that voter gets them in
-/// batches, and no later than a [notice][CommitNotices] would have told it of their commit.
+/// batches.
 final class DueEntries {
 
     private long last = -1;
+    private long offered = -1;
     private long releasedNanos;
 
     DueEntries(long now) {
@@ -21,11 +22,14 @@ final class DueEntries {
 
     /// Makes the entries up to an index due, unless they may wait.
     ///
-    /// @param isNeeded whether a caller could be waiting for this voter
+    /// @param isNeeded whether the callers of that entry could be waiting for this voter; those of
+    ///   an entry that was never offered could
     /// @return how long they may wait, or 0 if they are due
     long offer(long index, boolean isNeeded, long now) {
         long left = CommitNotices.STREAM_NANOS - (now - releasedNanos);
-        if (left > 0 && !isNeeded) {
+        boolean skipsNone = index <= offered + 1;
+        offered = index;
+        if (left > 0 && !isNeeded && skipsNone) {
             return left;
         }
         last = index;

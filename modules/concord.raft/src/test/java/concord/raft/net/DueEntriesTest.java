@@ -35,4 +35,12 @@ class DueEntriesTest {
         assertEquals(0, due.offer(3, true, 2 * MILLI));
         assertEquals(3, due.last());
     }
+
+    /// The entry between may be one of the leader's own callers.
+    @Test
+    void anEntryThatWasNeverOfferedDoesNotWait() {
+        assertEquals(0, due.offer(1, false, 0));
+        assertEquals(0, due.offer(3, false, MILLI));
+        assertEquals(3, due.last());
+    }
 }
