@@ -172,13 +172,16 @@ final class Fleet implements AutoCloseable {
                 Await.PATIENCE,
                 () ->
                         members().stream()
-                                .allMatch(it ->
-                                        it.status().ready() && isAtRest(it.quorum(), ids, voters)) && agreeOnVoters());
+                                        .allMatch(it ->
+                                                it.status().ready()
+                                                        && isAtRest(it.quorum(), ids, voters))
+                                && agreeOnVoters());
     }
 
     /// A member that was cut off may reach the others before it has their newest configuration.
     private boolean agreeOnVoters() {
-        return members().stream().map(it -> Set.copyOf(it.quorum().voters())).distinct().count() <= 1;
+        return members().stream().map(it -> Set.copyOf(it.quorum().voters())).distinct().count()
+                <= 1;
     }
 
     private static boolean isAtRest(Quorum quorum, List<String> ids, int voters) {
