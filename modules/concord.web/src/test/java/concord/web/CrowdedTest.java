@@ -7,6 +7,8 @@ import concord.core.Settings;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,14 +21,32 @@ class CrowdedTest {
     private Wire second;
 
     @BeforeEach
-    void fill() throws IOException {
+    void fill() {
         server =
                 new TestServer(
                         Settings.builder().set(HttpEndpointProvider.CONNECTIONS_MAX, 2).build());
-        first = server.wire();
-        second = server.wire();
-        assertEquals(200, get(first, "/status").status());
-        assertEquals(200, get(second, "/status").status());
+        first = admitted();
+        second = admitted();
+    }
+
+    /// Connects until the server has room. Its own connection from the start may still count.
+    private Wire admitted() {
+        Deque<Wire> served = new ArrayDeque<>();
+        Await.until(
+                "there is room",
+                () -> {
+                    try {
+                        Wire wire = server.wire();
+                        if (get(wire, "/status").status() == 200) {
+                            return served.add(wire);
+                        }
+                        wire.close();
+                        return false;
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+        return served.remove();
     }
 
     @AfterEach
@@ -71,15 +91,7 @@ class CrowdedTest {
         }
         assertEquals(200, get(second, "/status").status());
         first.close();
-        Await.until("there is room", () -> isServed());
-    }
-
-    private boolean isServed() {
-        try (Wire next = server.wire()) {
-            return get(next, "/status").status() == 200;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        admitted().close();
     }
 
     @Test

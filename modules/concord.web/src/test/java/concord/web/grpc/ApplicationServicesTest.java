@@ -36,6 +36,7 @@ import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
@@ -82,7 +83,8 @@ class ApplicationServicesTest {
     void sharesTheOnlyConnectionWithConcordsCalls() throws Exception {
         Settings one = Settings.builder().set(HttpEndpointProvider.CONNECTIONS_MAX, 1).build();
         try (CallServer server = serve(one, (_, _) -> TestService.one(TestService::echo))) {
-            KvGrpc.newBlockingStub(server.client()).put(CallServer.put("a", "1"));
+            // The server's own connection from the start may still count.
+            Await.until("there is room", () -> puts(server));
             for (String text : List.of("", "small", "large".repeat(600_000))) {
                 assertEquals(text, call(server.client(), text));
             }
@@ -93,6 +95,15 @@ class ApplicationServicesTest {
                 second.call(1, path(ONE));
                 second.next(FrameClient.GOAWAY);
             }
+        }
+    }
+
+    private static boolean puts(CallServer server) {
+        try {
+            KvGrpc.newBlockingStub(server.client()).put(CallServer.put("a", "1"));
+            return true;
+        } catch (StatusRuntimeException refused) {
+            return false;
         }
     }
 
