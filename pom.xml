@@ -137,6 +137,8 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Skips the sources and javadoc that are built only because Maven Central asks for them. -->
     <central.skip>true</central.skip>
+    <!-- Tests of one module that take longer hang. They fail, with a thread dump among the reports. -->
+    <tests.seconds>1500</tests.seconds>
     <!-- `true` where tests mostly wait, for members or for time: their classes run side by side. -->
     <tests.parallel>false</tests.parallel>
     <!-- The lock-free parts race for a minute or more. -->
@@ -435,6 +437,7 @@
             <!-- @{...} is read when the tests start, after JaCoCo has put its agent there. -->
             <argLine>@{jacoco.agent} ${test.jvm} ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -457,6 +460,7 @@
           <configuration>
             <argLine>@{jacoco.agent} ${test.jvm} ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
             <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -663,6 +667,7 @@
         <tests.groups>long | system</tests.groups>
         <tests.excluded/>
         <stress.skip>false</stress.skip>
+        <tests.seconds>3600</tests.seconds>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <spotless.check.skip>true</spotless.check.skip>

@@ -68,6 +68,7 @@
             </goals>
             <configuration>
               <skip>${stress.skip}</skip>
+              <timeout>${tests.seconds}000</timeout>
               <executable>${java.home}/bin/java</executable>
               <workingDirectory>${project.build.directory}</workingDirectory>
               <commandlineArgs>-classpath %classpath org.openjdk.jcstress.Main ${stress.args}
