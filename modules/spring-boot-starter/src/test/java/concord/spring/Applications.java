@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import concord.core.Concord;
 import concord.core.Settings;
+import concord.testkit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -52,6 +55,18 @@ final class Applications implements AfterEachCallback {
                                         .toArray(String[]::new));
         started.add(context);
         return context;
+    }
+
+    /// Starts an instance that waits for others, and returns once it has set up Logback. All
+    /// applications of a JVM share that, and two must not set it up at the same time.
+    CompletableFuture<ConfigurableApplicationContext> begin(String properties, Class<?>... beans) {
+        var logging = new CompletableFuture<Boolean>();
+        var context =
+                CompletableFuture.supplyAsync(
+                        () -> start(properties, _ -> logging.complete(true), beans),
+                        task -> new Thread(task).start());
+        CompletableFuture.anyOf(logging, context).join();
+        return context.orTimeout(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
     /// Returns the messages of the exception with which a start fails, and of its causes.

@@ -16,7 +16,6 @@ import jakarta.validation.constraints.Max;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,13 +157,7 @@ class BadDayTest {
 
     /// Starts instances together, since each waits for its cluster.
     private List<ConfigurableApplicationContext> startAll(List<String> instances) {
-        List<CompletableFuture<ConfigurableApplicationContext>> starts = new ArrayList<>();
-        for (String properties : instances) {
-            starts.add(
-                    CompletableFuture.supplyAsync(
-                            () -> applications.start(properties, Shop.class),
-                            task -> new Thread(task).start()));
-        }
+        var starts = instances.stream().map(it -> applications.begin(it, Shop.class)).toList();
         return starts.stream().map(CompletableFuture::join).toList();
     }
 

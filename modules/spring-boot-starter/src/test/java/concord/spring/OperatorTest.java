@@ -174,9 +174,7 @@ class OperatorTest {
         var opening =
                 CompletableFuture.supplyAsync(
                         () -> Concord.open(server), Thread::startVirtualThread);
-        var starting =
-                CompletableFuture.supplyAsync(
-                        () -> applications.start(b), it -> new Thread(it).start());
+        var starting = applications.begin(b);
         var first = applications.start(a);
         try (Concord _ = opening.join()) {
             var second = starting.join();
