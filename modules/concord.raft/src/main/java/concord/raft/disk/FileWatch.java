@@ -2,10 +2,7 @@ package concord.raft.disk;
 
 import concord.raft.disk.Segments.Segment;
 import concord.raft.message.ClusterId;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -17,9 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
-import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
-import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 
 /// Notices that the files of a running member were deleted or replaced. Writes and syncs go to open
@@ -33,6 +27,7 @@ public final class FileWatch {
 
     private final DataDirectory directory;
     private final Identity identity;
+    private final SegmentFollower follower = new SegmentFollower();
 
     /// The small files that were there.
     private final Set<Path> seen = new ConcurrentSkipListSet<>();
@@ -40,12 +35,6 @@ public final class FileWatch {
     /// Identifies the file `synced`. Windows has no keys, but does not let an open file be
     /// replaced.
     private @Nullable Object key;
-
-    /// The last entry that was found in the open segment.
-    private @Nullable Cursor cursor;
-
-    /// @param lowerings see [SyncedIndex#lowerings]
-    private record Cursor(Path segment, int lowerings, long index, long offset) {}
 
     private volatile int findings;
 
@@ -125,39 +114,12 @@ public final class FileWatch {
                         Math.max(
                                 end,
                                 segment.isOpen()
-                                        ? follow(segment, synced, lowerings)
+                                        ? follower.follow(segment, synced, lowerings)
                                         : segment.last());
             }
         }
         return end < synced
                 ? Optional.of("the files in " + group + " lack entry " + (end + 1))
                 : Optional.empty();
-    }
-
-    /// Hops over the entries that the open segment has gained, and returns the last one it finds.
-    private long follow(Segment open, long synced, int lowerings) throws IOException {
-        Cursor from = cursor;
-        if (from == null || !from.segment.equals(open.path()) || from.lowerings != lowerings) {
-            from = new Cursor(open.path(), lowerings, open.first(), SegmentScan.HEADER.length);
-        }
-        long index = from.index;
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(open.path()))) {
-            in.skipNBytes(from.offset);
-            for (long offset = from.offset; index <= synced; index++) {
-                int length = CodedInputStream.readRawVarint32(Math.max(0, in.read()), in);
-                if (length <= 0) {
-                    break;
-                }
-                in.skipNBytes((long) length + Integer.BYTES);
-                cursor = new Cursor(open.path(), lowerings, index, offset);
-                offset +=
-                        CodedOutputStream.computeUInt32SizeNoTag(length)
-                                + (long) length
-                                + Integer.BYTES;
-            }
-        } catch (EOFException | InvalidProtocolBufferException e) {
-            // The file ends before this entry.
-        }
-        return index - 1;
     }
 }
