@@ -54,6 +54,11 @@ public final class GroupCommitter {
 
         /// Commits and applies a batch on the current thread, or stops the member.
         void commit(Batch batch);
+
+        /// Queues a task on the thread that commits submitted batches. Does not block.
+        ///
+        /// @return false if that thread takes no more tasks
+        boolean offer(Runnable task);
     }
 
     private final Executor completer;
@@ -79,8 +84,8 @@ public final class GroupCommitter {
 
     private @Nullable Connection connection;
 
-    /// @param completer completes the callers' futures, off Raft's threads; it is occupied while a
-    ///   batch lingers
+    /// @param completer completes the callers' futures, off Raft's threads; it may be occupied
+    ///   while a batch lingers
     /// @param session higher than any earlier session of this member
     /// @param store throws if the store cannot hold the given number of additional bytes
     public GroupCommitter(
@@ -192,6 +197,7 @@ public final class GroupCommitter {
         if (next != null) {
             inFlight.launch(next);
             concurrent = next.proposals().size() > 1;
+            gathered.signalAll(); // the thread that lingers may be the one to commit it
         }
         return next;
     }
@@ -248,17 +254,37 @@ public final class GroupCommitter {
                 direct = null;
                 return;
             }
-            if (isAwaitedAlone(batch) && landAlone(batch)) {
+            boolean isAwaited = isAwaited(batch);
+            if (isAwaited && batch.proposals().size() == 1 && landAlone(batch)) {
                 completeSafely(batch.proposals().getFirst());
-                return;
+            } else if (!isAwaited || !leaveOnCommittingThread(batch)) {
+                completer.execute(() -> leave(batch, Proposal::complete));
             }
-            completer.execute(() -> leave(batch, Proposal::complete));
         }
     }
 
-    /// Whether its only caller blocks, so that completing it runs none of the application's code.
-    private static boolean isAwaitedAlone(Batch batch) {
-        return batch.proposals().size() == 1 && batch.proposals().getFirst().isAwaited();
+    /// Whether all its callers block, so that completing it runs none of the application's code.
+    private static boolean isAwaited(Batch batch) {
+        for (Proposal proposal : batch.proposals()) {
+            if (!proposal.isAwaited()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Has a standalone member's log thread answer the callers and send their next batch, if it
+    /// would otherwise sleep. That saves a round two wake-ups. The lock keeps later batches, whose
+    /// syncs may hang, from being queued first.
+    private boolean leaveOnCommittingThread(Batch batch) {
+        lock.lock();
+        try {
+            return inFlight.size() == 1
+                    && connection instanceof DirectConnection to
+                    && to.offer(() -> leave(batch, GroupCommitter::completeSafely));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// A result that cannot be built, for lack of heap perhaps, must not stop the applying thread.

@@ -11,8 +11,10 @@ import concord.raft.disk.SoloLog;
 import concord.raft.health.Progress;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +23,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /// Writes, syncs and applies the batches of a standalone member: on the thread `concord-log`, or on
 /// the thread of a lone blocking caller, which then never parks. Large batches are applied on
-/// `concord-apply`.
+/// `concord-apply`. Between two batches, the log thread may answer blocking callers.
 public final class SoloWriter implements GroupCommitter.DirectConnection, Closeable {
 
     /// A smaller batch is applied in less time than another thread takes to wake.
@@ -60,7 +62,6 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         this.observer = observer;
     }
 
-    /// Batches that arrive after closing are dropped: the committer has already failed them.
     private static ExecutorService singleThread(String name) {
         return new ThreadPoolExecutor(
                 1,
@@ -72,8 +73,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
                         .daemon()
                         .inheritInheritableThreadLocals(false)
                         .name(name)
-                        .factory(),
-                new ThreadPoolExecutor.DiscardPolicy());
+                        .factory());
     }
 
     public SoloLog log() {
@@ -85,9 +85,24 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         return new Progress(log.lastIndex(), isSyncing);
     }
 
+    /// A batch that arrives after closing is dropped: the committer has already failed it.
     @Override
     public void submit(Batch batch) {
-        thread.execute(() -> commit(batch));
+        var unused = offer(() -> commit(batch));
+    }
+
+    @Override
+    public boolean offer(Runnable task) {
+        return offer(thread, task);
+    }
+
+    private static boolean offer(Executor to, Runnable task) {
+        try {
+            to.execute(task);
+            return true;
+        } catch (RejectedExecutionException closing) {
+            return false;
+        }
     }
 
     @Override
@@ -115,7 +130,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
                     machine.apply(entry);
                 } else {
                     handedOver.incrementAndGet();
-                    applier.execute(() -> applyHandedOver(entry));
+                    var unused = offer(applier, () -> applyHandedOver(entry));
                 }
             }
         } catch (IOException | RuntimeException | Error e) {

@@ -223,6 +223,88 @@ class GroupCommitterTest {
                 .pause(guard, refused, () -> new ConcordException.Overloaded(guard + " is short"));
     }
 
+    @Test
+    void theLogThreadAnswersBlockingCallersAndSendsTheNextBatch() {
+        var log = new LogThread();
+        List<TextProposal> callers = log.send(TextProposal.awaited("b"), TextProposal.awaited("c"));
+        propose("d");
+
+        committer.applied(line.getLast());
+        assertFalse(callers.stream().anyMatch(TextProposal::isDone));
+        log.tasks.removeFirst().run();
+
+        assertTrue(callers.stream().allMatch(TextProposal::isDone));
+        assertEquals(List.of("a", "bc", "d"), contents());
+    }
+
+    @Test
+    void theLogThreadRunsNoContinuationOfTheApplication() {
+        var log = new LogThread();
+        log.assertAnsweredElsewhere(log.send(TextProposal.awaited("b"), new TextProposal("c")));
+    }
+
+    @Test
+    void noAnswerWaitsForTheSyncOfALaterBatch() {
+        var log = new LogThread();
+        List<TextProposal> callers = log.send(TextProposal.awaited("b"), TextProposal.awaited("c"));
+        propose("L".repeat(GroupCommitter.BATCH_BYTES + 1));
+        assertEquals(3, line.size());
+
+        log.assertAnsweredElsewhere(callers);
+    }
+
+    @Test
+    void callersAreAnsweredAfterTheLogThreadHasClosed() {
+        var log = new LogThread();
+        List<TextProposal> callers = log.send(TextProposal.awaited("b"), TextProposal.awaited("c"));
+        log.isClosed = true;
+
+        log.assertAnsweredElsewhere(callers);
+    }
+
+    /// The connection of a standalone member, whose tasks the test runs.
+    private final class LogThread implements GroupCommitter.DirectConnection {
+        final List<Runnable> tasks = new ArrayList<>();
+        boolean isClosed;
+
+        /// Sends proposals as the second batch, which is then the only one in flight.
+        List<TextProposal> send(TextProposal... proposals) {
+            committer.connect(this);
+            propose("a");
+            for (TextProposal proposal : proposals) {
+                committer.propose(proposal, 0);
+            }
+            committer.applied(line.getFirst());
+            return List.of(proposals);
+        }
+
+        void assertAnsweredElsewhere(List<TextProposal> callers) {
+            committer.applied(line.get(1));
+            assertEquals(List.of(), tasks);
+            assertTrue(callers.stream().allMatch(TextProposal::isDone));
+        }
+
+        @Override
+        public void submit(Batch batch) {
+            line.add(batch);
+        }
+
+        @Override
+        public boolean offer(Runnable task) {
+            return !isClosed && tasks.add(task);
+        }
+
+        @Override
+        public boolean acceptsDirect(Proposal proposal) {
+            return false;
+        }
+
+        @Override
+        public void commit(Batch batch) {
+            throw new AssertionError("it accepts no direct commit");
+        }
+    }
+
     private TextProposal propose(String text) {
         TextProposal words = new TextProposal(text);
         committer.propose(words, 0);
@@ -240,6 +322,7 @@ class GroupCommitterTest {
     private static final class TextProposal implements Proposal {
         private final byte[] text;
         private final boolean addsData;
+        private boolean isAwaited;
         private final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
 
         TextProposal(String text) {
@@ -253,6 +336,17 @@ class GroupCommitterTest {
 
         static TextProposal removing(String text) {
             return new TextProposal(text, false);
+        }
+
+        static TextProposal awaited(String text) {
+            var proposal = new TextProposal(text);
+            proposal.isAwaited = true;
+            return proposal;
+        }
+
+        @Override
+        public boolean isAwaited() {
+            return isAwaited;
         }
 
         @Override
