@@ -9,9 +9,11 @@ import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.testkit.TestCluster;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,7 @@ class UnbegunTest {
     /// The files that such a member leaves.
     private static void leaveTheVote(Path member) throws IOException {
         Directories.forgetPromises(member);
+        forgetSightings(member.resolve(Identity.FILE));
         try (Stream<Path> files = Files.walk(member.resolve("raft"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (!file.endsWith("raft-meta")) {
@@ -59,6 +62,15 @@ class UnbegunTest {
                 }
             }
         }
+    }
+
+    /// Or a member would remember entries of the others, and take them for copies from the past.
+    private static void forgetSightings(Path identity) throws IOException {
+        String json =
+                Files.readAllLines(identity).getFirst().replaceFirst(",\"sightings\":.*", "}");
+        CRC32C sum = new CRC32C();
+        sum.update(json.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(identity, "%s\n%08x\n".formatted(json, sum.getValue()));
     }
 
     @Test
