@@ -82,7 +82,8 @@ public final class GroupCommitter {
     /// The batch that its caller is committing, until it is applied.
     private volatile @Nullable Batch direct;
 
-    private @Nullable Connection connection;
+    /// Changes only under the lock.
+    private volatile @Nullable Connection connection;
 
     /// @param completer completes the callers' futures, off Raft's threads; it may be occupied
     ///   while a batch lingers
@@ -197,7 +198,9 @@ public final class GroupCommitter {
         if (next != null) {
             inFlight.launch(next);
             concurrent = next.proposals().size() > 1;
-            gathered.signalAll(); // the thread that lingers may be the one to commit it
+            if (connection instanceof DirectConnection) {
+                gathered.signalAll(); // the thread that lingers may be the one to commit it
+            }
         }
         return next;
     }
@@ -254,10 +257,9 @@ public final class GroupCommitter {
                 direct = null;
                 return;
             }
-            boolean isAwaited = isAwaited(batch);
-            if (isAwaited && batch.proposals().size() == 1 && landAlone(batch)) {
+            if (batch.proposals().size() == 1 && isAwaited(batch) && landAlone(batch)) {
                 completeSafely(batch.proposals().getFirst());
-            } else if (!isAwaited || !leaveOnCommittingThread(batch)) {
+            } else if (!leaveOnCommittingThread(batch)) {
                 completer.execute(() -> leave(batch, Proposal::complete));
             }
         }
@@ -277,6 +279,9 @@ public final class GroupCommitter {
     /// would otherwise sleep. That saves a round two wake-ups. The lock keeps later batches, whose
     /// syncs may hang, from being queued first.
     private boolean leaveOnCommittingThread(Batch batch) {
+        if (!(connection instanceof DirectConnection) || !isAwaited(batch)) {
+            return false;
+        }
         lock.lock();
         try {
             return inFlight.size() == 1

@@ -114,7 +114,7 @@ public final class Identity {
         return identity;
     }
 
-    private static String withSum(String json) {
+    static String withSum(String json) {
         CRC32C sum = new CRC32C();
         sum.update(json.getBytes(StandardCharsets.UTF_8));
         return json + "\n" + HexFormat.of().toHexDigits((int) sum.getValue()) + "\n";

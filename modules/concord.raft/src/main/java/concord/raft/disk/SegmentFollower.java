@@ -70,7 +70,7 @@ final class SegmentFollower {
         return index - 1;
     }
 
-    /// The length at a position of the window, or 0 if there is none.
+    /// Decodes the varint length prefix at a position of the window, or returns 0 if there is none.
     private int lengthAt(int position) throws IOException {
         try {
             return CodedInputStream.newInstance(window.array(), position, window.limit() - position)

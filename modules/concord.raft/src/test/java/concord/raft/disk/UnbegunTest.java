@@ -9,11 +9,9 @@ import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.testkit.TestCluster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,9 +66,7 @@ class UnbegunTest {
     private static void forgetSightings(Path identity) throws IOException {
         String json =
                 Files.readAllLines(identity).getFirst().replaceFirst(",\"sightings\":.*", "}");
-        CRC32C sum = new CRC32C();
-        sum.update(json.getBytes(StandardCharsets.UTF_8));
-        Files.writeString(identity, "%s\n%08x\n".formatted(json, sum.getValue()));
+        Files.writeString(identity, Identity.withSum(json));
     }
 
     @Test
