@@ -4,7 +4,6 @@ import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.raft.peer.Peer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,6 +18,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.ConfigurationFile;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.RaftStorageImpl;
@@ -145,9 +145,7 @@ public final class StoredMembership {
 
     /// The log entry of the configuration that a group has applied last.
     public static LogEntryProto entry(Path group) throws IOException {
-        try (InputStream in = Files.newInputStream(path(group))) {
-            return LogEntryProto.parseFrom(in);
-        }
+        return ConfigurationFile.parse(Files.readAllBytes(path(group)));
     }
 
     /// Names the stored membership if Ratis did not start because the log contradicts it. Ratis

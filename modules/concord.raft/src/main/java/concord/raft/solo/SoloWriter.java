@@ -78,7 +78,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
         return new Progress(log.lastIndex(), isSyncing);
     }
 
-    /// A batch that arrives after closing is dropped: the committer has already failed it.
+    /// A batch that arrives after closing is dropped: the committer fails or resends it.
     @Override
     public void submit(Batch batch) {
         var unused = offer(() -> commit(batch));

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The small files of a data directory have no checksums. Whichever byte is damaged, the member
-/// opens with its data, or names the file and opens again once that is restored.
+/// Whichever byte of a data directory's small files is damaged, the member opens with its data, or
+/// names the file and opens again once that is restored.
 class DamagedFilesTest {
 
     @TempDir Path directory;

@@ -17,6 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +76,36 @@ class StoredMembershipTest {
                                 .getMessage());
         assertTrue(why.contains(file.toString()) && why.contains("Nothing was changed"), why);
         assertArrayEquals(damaged, Files.readAllBytes(file));
+    }
+
+    /// Without a checksum, one bit turns `n2` into `n3`, or moves the configuration in the log.
+    @Test
+    void everyFlippedBitIsRefused() throws IOException {
+        StoredMembership.replace(group, FOUNDERS, TermIndex.valueOf(3, 70));
+        Path file = StoredMembership.path(group);
+        byte[] intact = Files.readAllBytes(file);
+        for (int bit = 0; bit < intact.length * Byte.SIZE; bit++) {
+            byte[] damaged = intact.clone();
+            damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+            Files.write(file, damaged);
+            var refused = assertThrows(ConcordException.OpenFailed.class, this::kept, "bit " + bit);
+            assertTrue(refused.toString().contains(file.toString()), refused::toString);
+        }
+    }
+
+    @Test
+    void thisReleaseAndEarlierOnesReadEachOthersFiles() throws IOException {
+        StoredMembership.replace(group, FOUNDERS, TermIndex.valueOf(3, 70));
+        Path file = StoredMembership.path(group);
+        LogEntryProto entry = StoredMembership.entry(group);
+        LogEntryProto unchecked = LogEntryProto.parseFrom(Files.readAllBytes(file));
+        assertEquals(TermIndex.valueOf(3, 70), TermIndex.valueOf(unchecked));
+        assertEquals(entry.getConfigurationEntry(), unchecked.getConfigurationEntry());
+        // After a downgrade, a snapshot can bring the checksum along, and it is then stored last.
+        for (LogEntryProto written : List.of(entry, unchecked)) {
+            Files.write(file, written.toByteArray());
+            assertEquals(List.of("n1", "n2"), kept());
+        }
     }
 
     @Test
