@@ -48,7 +48,7 @@ class RebuiltMemberTest {
         // As 0.1.0 records a member that was added.
         Path formation = directory.resolve("n1/formation");
         String record = Files.readString(formation);
-        Files.writeString(formation, record.replaceAll(",\"joinedAt\":\\d+", ""));
+        replaceJoinedAt(formation, "");
         assertRefused(() -> Concord.open(settings(1, both())).close());
         assertRefused(() -> Concord.open(settings(1, "")).close());
         Files.writeString(formation, record);
@@ -84,9 +84,7 @@ class RebuiltMemberTest {
         while (hasLog(group)) {
             Files.delete(Durable.only(group.resolve("current"), "log_"));
         }
-        Path formation = directory.resolve("n2/formation");
-        Files.writeString(
-                formation, Files.readString(formation).replaceAll(",\"joinedAt\":\\d+", ""));
+        replaceJoinedAt(directory.resolve("n2/formation"), "");
 
         CompletableFuture<Concord> opening = opening(settings(1, both()));
         try (Concord n2 = Concord.open(settings(2, both()));
@@ -95,13 +93,49 @@ class RebuiltMemberTest {
         }
     }
 
+    /// One wrong digit makes the whole log look like the beginning of it.
+    @Test
+    void aVoterThatHasCaughtUpNeverDiscardsItsLog() throws IOException {
+        try (Concord n1 = Concord.open(settings(1, "n1@" + address(1)))) {
+            CompletableFuture<Concord> second = opening(settings(2, both()));
+            n1.cluster().add("n2", address(2));
+            try (Concord n2 = second.join()) {
+                n2.cluster().remove("n1");
+                n2.store().put("x", Value.of("new"));
+            }
+        }
+        Path formation = directory.resolve("n2/formation");
+        String record = Files.readString(formation);
+        Executable start = () -> Concord.open(settings(2, both())).close();
+
+        Files.writeString(formation, record.replace("joinedAt\":", "joinedAt\":99"));
+        assertRefused(start, formation + " is damaged: its checksum is wrong");
+        replaceJoinedAt(formation, ",\"joinedAt\":99");
+        assertRefused(start);
+
+        Files.writeString(formation, record);
+        try (Concord n2 = Concord.open(settings(2, both()))) {
+            assertEquals(Value.of("new"), x(n2));
+        }
+    }
+
+    /// Leaves the file without a checksum, as earlier releases write it.
+    private static void replaceJoinedAt(Path formation, String field) throws IOException {
+        String json = Files.readAllLines(formation).getFirst();
+        Files.writeString(formation, json.replaceAll(",\"joinedAt\":\\d+", field));
+    }
+
     private static Value x(Concord member) {
         return member.store().reading(Consistency.STRONG).get("x").orElseThrow().value();
     }
 
     private static void assertRefused(Executable start) {
+        assertRefused(start, "only the beginning of its cluster's log");
+    }
+
+    private static void assertRefused(Executable start, String expected) {
         String why = assertThrows(ConcordException.OpenFailed.class, start).toString();
-        assertTrue(why.contains("only the beginning of its cluster's log"), why);
+        assertTrue(why.contains(expected), why);
     }
 
     /// The leader sends no more while the first entries are not acknowledged.

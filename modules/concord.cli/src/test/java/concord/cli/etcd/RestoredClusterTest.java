@@ -95,7 +95,8 @@ class RestoredClusterTest {
         assertWaits(cutOff, "to agree on their cluster");
         Path note = cutOff.get(Settings.DATA_DIR).resolve("reunion");
         String chosen = "\"entered\":\"" + UUID.randomUUID() + "\"";
-        Files.writeString(note, Files.readString(note).replace("\"entered\":\"\"", chosen));
+        String json = Files.readAllLines(note).getFirst(); // without its checksum
+        Files.writeString(note, json.replace("\"entered\":\"\"", chosen));
         assertTrue(Files.readString(note).contains(chosen));
         assertWaits(cutOff, "to agree on their cluster");
 

@@ -218,12 +218,13 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     @Override
     public Optional<ClusterProposal> formation() throws IOException {
-        return read(root.resolve("formation"), ClusterProposal::read);
+        return read(
+                root.resolve("formation"), it -> ClusterProposal.read(SummedLine.readOrPlain(it)));
     }
 
     @Override
     public void keepFormation(String text) throws IOException {
-        writeDurably(root.resolve("formation"), text);
+        writeDurably(root.resolve("formation"), SummedLine.of(text));
     }
 
     @Override

@@ -14,19 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.zip.CRC32C;
 
 /// The `identity` file of a data directory: its [Lineage], its [Promises], and its [Sighting]s of
 /// other members (ADR 31).
 ///
-/// The file is a line of JSON and a line with its CRC-32C, since a wrong sighting would stop a
-/// sound member. It may lag behind memory, and then only claims less.
+/// The file is a [SummedLine], since a wrong sighting would stop a sound member. It may lag behind
+/// memory, and then only claims less.
 public final class Identity {
 
     static final String FILE = "identity";
@@ -104,20 +102,11 @@ public final class Identity {
     }
 
     private static Identity parse(Path path, String text) {
-        String json = text.lines().findFirst().orElse("");
-        if (!text.startsWith(withSum(json))) {
-            throw new IllegalArgumentException("its checksum is wrong");
-        }
+        String json = SummedLine.read(text);
         Identity identity = new Identity(path, Json.read(json.getBytes(StandardCharsets.UTF_8)));
-        identity.stored = withSum(json);
+        identity.stored = SummedLine.of(json);
         identity.attempted = identity.stored;
         return identity;
-    }
-
-    static String withSum(String json) {
-        CRC32C sum = new CRC32C();
-        sum.update(json.getBytes(StandardCharsets.UTF_8));
-        return json + "\n" + HexFormat.of().toHexDigits((int) sum.getValue()) + "\n";
     }
 
     /// The id of the directory.
@@ -236,6 +225,6 @@ public final class Identity {
                         .put("configuration", promises.configuration());
         json.set("lineage", lineage().json());
         sightings.forEach((name, it) -> json.withObjectProperty("sightings").set(name, it.json()));
-        return withSum(Json.text(json));
+        return SummedLine.of(Json.text(json));
     }
 }

@@ -88,10 +88,8 @@ public final class LogCheck {
     }
 
     private End check(Promises promised, SyncedIndex.Note synced) throws IOException {
-        List<SnapshotFiles.Found> snapshots =
-                SnapshotFiles.in(group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME));
         TermIndex snapshot =
-                snapshots.isEmpty() ? TermIndex.INITIAL_VALUE : snapshots.getFirst().at();
+                SnapshotFiles.newest(group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME));
         TermIndex end = end(snapshot, synced);
         long needed = needed(promised, synced);
         if (end.getIndex() < needed) {

@@ -5,6 +5,7 @@ import concord.core.log.QueuedLogger;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -44,14 +45,15 @@ public final class PartialLog {
 
     /// Discards such a log, so that the member waits for the leader again.
     ///
-    /// @throws ConcordException.OpenFailed if an earlier release added the member. It may have led
-    ///   since then, and hold the only copy of some writes.
+    /// @throws ConcordException.OpenFailed if an earlier release added the member. Its record has
+    ///   no index or no checksum, so the log may be whole, and hold the only copy of some writes.
     public void discard() throws IOException {
         Optional<ClusterProposal> added = unfinishedJoin();
         if (added.isEmpty()) {
             return;
         }
-        if (added.get().joinedAt() == ClusterProposal.UNKNOWN) {
+        if (added.get().joinedAt() == ClusterProposal.UNKNOWN
+                || SummedLine.isPlain(Files.readString(directory.root().resolve("formation")))) {
             throw refusal();
         }
         new GroupReplacement(directory).drop(cluster);

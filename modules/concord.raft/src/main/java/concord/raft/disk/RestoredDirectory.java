@@ -186,12 +186,12 @@ public final class RestoredDirectory {
     public static Optional<JsonNode> note(DataDirectory directory) throws IOException {
         return DataDirectory.read(
                 directory.root().resolve(NOTE),
-                it -> Json.read(it.getBytes(StandardCharsets.UTF_8)));
+                it -> Json.read(SummedLine.readOrPlain(it).getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Replaces the [#note] durably.
     public static void keepNote(DataDirectory directory, JsonNode note) throws IOException {
-        DataDirectory.writeDurably(directory.root().resolve(NOTE), note.toString());
+        DataDirectory.writeDurably(directory.root().resolve(NOTE), SummedLine.of(note.toString()));
     }
 
     /// Moves the group to where Ratis finds it. After a crash, [#awaitsId] tells whether to repeat

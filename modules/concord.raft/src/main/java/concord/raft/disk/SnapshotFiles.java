@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
@@ -12,6 +13,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -49,25 +51,49 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         super.init(storage);
         directory = storage.getStorageDir().getStateMachineDir().toPath();
         Files.createDirectories(directory);
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                if (file.toString().endsWith(TEMPORARY) || isOrphanedChecksum(file)) {
-                    Files.delete(file);
-                }
+        newest(directory); // while an orphaned checksum can still show a wrong name
+        for (Path file : list(directory)) {
+            if (file.toString().endsWith(TEMPORARY) || missingSnapshotOf(file).isPresent()) {
+                Files.delete(file);
             }
         }
         // The last process may have renamed a snapshot without syncing, and the log is purged next.
         Sync.force(directory);
     }
 
-    private static boolean isOrphanedChecksum(Path file) {
-        Matcher name = SNAPSHOT_MD5_REGEX.matcher(file.getFileName().toString());
-        return name.matches()
-                && !Files.exists(
-                        file.resolveSibling(
-                                getSnapshotFileName(
-                                        Long.parseLong(name.group(1)),
-                                        Long.parseLong(name.group(2)))));
+    /// The position of the newest snapshot in a directory, which only its name tells.
+    ///
+    /// @throws ConcordException.OpenFailed if its checksum file shows that it had another name
+    static TermIndex newest(Path directory) throws IOException {
+        List<Found> all = in(directory);
+        if (all.isEmpty()) {
+            return TermIndex.INITIAL_VALUE;
+        }
+        Path snapshot = all.getFirst().path();
+        if (readSum(snapshot) == null) {
+            for (Path file : list(directory)) {
+                Optional<Path> missing = missingSnapshotOf(file);
+                if (missing.isPresent() && computeSum(snapshot).equals(readSum(missing.get()))) {
+                    throw RepairAdvice.damaged(snapshot, "its name should be " + missing.get());
+                }
+            }
+        }
+        return all.getFirst().at();
+    }
+
+    /// Ratis' own method fails for a file of 2 GiB.
+    private static MD5Hash computeSum(Path snapshot) throws IOException {
+        MessageDigest md5 = MD5FileUtil.newMD5();
+        Files.copy(snapshot, new DigestOutputStream(OutputStream.nullOutputStream(), md5));
+        return MD5Hash.newInstance(md5.digest());
+    }
+
+    /// The snapshot that a checksum file belongs to, if it does not exist.
+    private static Optional<Path> missingSnapshotOf(Path file) {
+        return Optional.of(file.getFileName().toString())
+                .filter(SNAPSHOT_MD5_REGEX.asMatchPredicate())
+                .map(name -> file.resolveSibling(name.replace(MD5FileUtil.MD5_SUFFIX, "")))
+                .filter(snapshot -> !Files.exists(snapshot));
     }
 
     /// All snapshots, newest first.
@@ -77,13 +103,18 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
 
     /// The snapshots in a directory, the newest first.
     static List<Found> in(Path directory) throws IOException {
+        return list(directory).stream()
+                .flatMap(SnapshotFiles::read)
+                .sorted(Comparator.comparing(Found::at).reversed())
+                .toList();
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.flatMap(SnapshotFiles::read)
-                    .sorted(Comparator.comparing(Found::at).reversed())
-                    .toList();
+            return files.toList();
         }
     }
 
@@ -122,9 +153,11 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return latest;
     }
 
-    /// Deletes all but the newest `kept` snapshots.
-    void deleteOld(int kept) throws IOException {
-        for (Found old : all().stream().skip(kept).toList()) {
+    /// Deletes all but the newest `kept` snapshots. The one in use stays, whatever the others'
+    /// names claim.
+    void deleteOld(int kept, long indexInUse) throws IOException {
+        for (Found old :
+                all().stream().skip(kept).filter(it -> it.at.getIndex() < indexInUse).toList()) {
             Files.deleteIfExists(old.path);
             Files.deleteIfExists(MD5FileUtil.getDigestFileForFile(old.path.toFile()).toPath());
         }

@@ -181,7 +181,7 @@ public final class Snapshots {
         if (durableIndex < 0) {
             return -1;
         }
-        files.deleteOld(space.isShort() ? 1 : KEPT);
+        files.deleteOld(space.isShort() ? 1 : KEPT, durableIndex);
         return Segments.in(log).purgeIndex(durableIndex, keepBytes());
     }
 

@@ -2,13 +2,17 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
+import org.apache.ratis.server.storage.VoteFile;
 
 /// The term and the vote in Ratis' file `raft-meta`. Ratis would accept a file that has lost its
-/// end, and with it the vote.
+/// end, and with it the vote, or one with a wrong bit.
 ///
 /// @param isCast whether the member has voted in that term
 record StoredVote(long term, boolean isCast) {
@@ -31,6 +35,21 @@ record StoredVote(long term, boolean isCast) {
         if (!term.find() || !vote.find()) {
             throw new IllegalArgumentException("it lacks the term or the vote");
         }
+        if (!VoteFile.isIntact(properties(text))) {
+            throw new IllegalArgumentException(
+                    "its checksum is wrong (a standalone member keeps all its data with concord cluster recover)");
+        }
         return new StoredVote(Long.parseLong(term.group(1)), !vote.group(1).isEmpty());
+    }
+
+    /// The file as Ratis reads it.
+    private static Properties properties(String text) {
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return properties;
     }
 }

@@ -109,6 +109,17 @@ class EveryFileTest {
     }
 
     @Test
+    void aRecoveryLosesNothingToADamagedVote() throws IOException {
+        Path vote = member.log().resolve("raft-meta");
+        Files.writeString(vote, Files.readString(vote).replace("term=", "term=1"));
+        assertRefused("keeps all its data with concord cluster recover");
+        Concord.recover(member.settings(), Set.of("*"));
+        try (Concord concord = member.open()) {
+            assertEquals(KEYS, concord.status().keys());
+        }
+    }
+
+    @Test
     void anOlderGroupIsRefused() throws IOException {
         Directories.putBack(older.resolve("raft"), data.resolve("raft"));
         assertRefused("but this member had synced entry");

@@ -15,13 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member whose log was cut needs its snapshot, even if the accompanying files are damaged or
 /// missing.
@@ -99,6 +103,29 @@ class SnapshotFilesTest {
         assertOpensWhole();
     }
 
+    /// Only the name tells where the log goes on, so a higher index would skip entries.
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1, 1000})
+    void refusesASnapshotWithAWrongNameUntilItIsCorrected(int shift) throws IOException {
+        SnapshotFiles.Found newest = SnapshotFiles.in(member.snapshots()).getFirst();
+        String name =
+                SnapshotFiles.getSnapshotFileName(
+                        newest.at().getTerm() + (shift < 0 ? 1 : 0),
+                        newest.at().getIndex() + shift);
+        Path renamed = Files.move(newest.path(), newest.path().resolveSibling(name));
+
+        for (Executable start :
+                List.<Executable>of(
+                        () -> member.open().close(),
+                        () -> Concord.recover(member.settings(), Set.of("*")))) {
+            String why = assertThrows(ConcordException.OpenFailed.class, start).toString();
+            assertTrue(why.contains("its name should be " + newest.path()), why);
+        }
+
+        Files.move(renamed, newest.path());
+        assertOpensWhole();
+    }
+
     /// A sum is written before its snapshot. Ratis cleans up when it likes, and deletes those
     /// without one.
     @Test
@@ -116,6 +143,22 @@ class SnapshotFilesTest {
                         }
                     });
             assertTrue(Files.exists(sum));
+        }
+    }
+
+    @Test
+    void aCleanUpLeavesTheSnapshotInUseThoughAnotherClaimsToBeNewer() throws IOException {
+        Path group = directory.resolve("group");
+        try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT)) {
+            SnapshotFiles snapshots = new SnapshotFiles();
+            snapshots.init(storage);
+            for (int index : List.of(300, 500, 900)) {
+                Files.createFile(group.resolve("sm/snapshot.1_" + index));
+            }
+            snapshots.deleteOld(1, 500);
+            assertEquals(
+                    List.of(900L, 500L),
+                    snapshots.all().stream().map(it -> it.at().getIndex()).toList());
         }
     }
 

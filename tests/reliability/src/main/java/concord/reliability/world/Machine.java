@@ -184,10 +184,10 @@ public final class Machine {
     }
 
     /// Makes the dead process take all of its log for its own, by resetting the index at which it
-    /// was added.
+    /// was added. The checksum in the second line goes.
     public void forgetCatchUp() {
         String file = data().resolve("formation").toString();
-        Tools.run("sed", "-i", "-E", "s/(\"joinedAt\": ?)[0-9]+/\\10/", file);
+        Tools.run("sed", "-i", "-E", "2d; s/(\"joinedAt\": ?)[0-9]+/\\10/", file);
     }
 
     /// Removes only the dead process's log, snapshots and votes.
