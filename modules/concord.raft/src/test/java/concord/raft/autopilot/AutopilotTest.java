@@ -53,12 +53,9 @@ class AutopilotTest {
             fleet.stop(leader);
 
             fleet.awaitRest(3);
-            Quorum quorum = fleet.get("d").quorum();
-            assertEquals(1, quorum.tolerance());
+            assertEquals(1, fleet.get("d").quorum().tolerance());
             learner.put("after", Value.of(3));
-            assertEquals(
-                    leaver + " leaves; " + fleet.id("d") + " gets a vote",
-                    quorum.decisions().getLast().reason());
+            fleet.awaitDecision("d", leaver + " leaves; " + fleet.id("d") + " gets a vote");
         }
     }
 

@@ -178,6 +178,19 @@ final class Fleet implements AutoCloseable {
                                 && agreeOnVoters());
     }
 
+    /// Waits until a member's last decision ends with the text. A member lists the voters of a
+    /// configuration once it is in its log, but the decision only once it is applied.
+    void awaitDecision(String name, String text) {
+        Concord member = get(name);
+        Await.until(
+                () -> "'" + text + "' as the last of " + member.quorum().decisions(),
+                Await.PATIENCE,
+                () ->
+                        member.quorum().decisions().reversed().stream()
+                                .limit(1)
+                                .anyMatch(it -> it.reason().endsWith(text)));
+    }
+
     /// A member that was cut off may reach the others before it has their newest configuration.
     private boolean agreeOnVoters() {
         return members().stream().map(it -> Set.copyOf(it.quorum().voters())).distinct().count()

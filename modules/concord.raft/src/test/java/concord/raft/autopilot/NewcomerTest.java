@@ -86,7 +86,7 @@ class NewcomerTest {
         fleet.awaitRest(1);
         fleet.brakes("b").release();
         assertFails(opening, "interrupted");
-        assertTrue(first.quorum().decisions().getLast().reason().endsWith(" leaves"));
+        fleet.awaitDecision("a", " leaves");
     }
 
     @Test
