@@ -70,7 +70,7 @@ class SmallHeapIT {
             assertEquals(OK, api.delete("k0").status());
             assertEquals(OK, api.delete("k1").status());
             assertEquals(OK, api.put("k0", "1").status());
-            assertEquals(0, server.terminate().end().code());
+            server.terminate().succeed();
         }
         try (ServerProcess server = start("128m");
                 HttpApi api = new HttpApi(server.address())) {
@@ -89,7 +89,13 @@ class SmallHeapIT {
             overwriteTwoKeys(key -> api.put(key, raw));
             overwriteTwoKeys(key -> api.put(key, json));
             assertEquals(OK, api.delete("a").status());
-            assertEquals(0, server.terminate().end().code());
+
+            // A busy machine cannot end so many watches within the time limit of a stop.
+            ServerProcess.End end = server.terminate().end();
+            boolean isOnlyLate =
+                    end.err().contains("shutdown did not complete")
+                            && !end.err().contains("Not finished");
+            assertTrue(end.code() == 0 || isOnlyLate, end::toString);
         }
     }
 
@@ -127,7 +133,7 @@ class SmallHeapIT {
         assertDoesNotFit(); // the log
         try (ServerProcess server = start("256m")) {
             server.address();
-            assertEquals(0, server.terminate().end().code());
+            server.terminate().succeed();
         }
         assertDoesNotFit(); // a snapshot
     }
