@@ -236,10 +236,11 @@ def scale(run):
     dimensions = {"keys": {"put": "put", "get": "get"}, "clients": {"put": "blocking put"},
                   "indexes": {"put": "put, one index matches"},
                   "watches": {"one": "put, one watch matches", "all": "put, all match"}}
-    settle, warmup, seconds = run.once(4), run.once(0.5), run.each_round(1)
+    # The cost includes the compiler's threads, which each new point keeps busy for seconds.
+    warmup, seconds = run.once(4), run.each_round(1)
     panels, rows = collections.defaultdict(dict), []
     for dimension, series in dimensions.items():
-        out = run("run", "scale", dimension, keys=run.size(10_000_000), rounds=run.rounds, settle=settle,
+        out = run("run", "scale", dimension, keys=run.size(10_000_000), rounds=run.rounds, settle=warmup,
                   warmup=warmup, seconds=seconds)
         for name, label in series.items():
             sizes = sorted(set(map(int, out.values("size", series=name))))
@@ -249,7 +250,7 @@ def scale(run):
     plot(run.plots / "performance-scale.svg", panels)
     return ("![Cost per operation by number of keys, clients, indexes and watches](performance-scale.svg)\n\n"
             f"{table(['Range', 'Operation', 'Cost at each power of ten'], rows, labels=3)}\n\n"
-            f"{timing(run, seconds, warmup)} The first point of a panel warms up for {settle:g} s.")
+            f"{timing(run, seconds, warmup)}")
 
 
 @section()
