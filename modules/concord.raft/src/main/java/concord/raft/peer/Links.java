@@ -14,11 +14,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// queue behind a large entry or a snapshot.
 public final class Links implements AutoCloseable {
 
-    private record Link(Connection control, Connection bulk) {
+    /// @param questions the open questions of the kinds that also go to non-members
+    private record Link(Connection control, Connection bulk, AtomicInteger questions) {
 
         void close() {
             control.close();
@@ -119,7 +120,24 @@ public final class Links implements AutoCloseable {
     ///   [NetworkLoop], so what follows must not block.
     public CompletableFuture<byte[]> ask(
             Endpoint to, PeerCall question, byte[] content, Duration limit) {
-        return control(to).ask(question, request(content), limit);
+        Request request = request(content);
+        if (question != PeerCall.HELLO && question != PeerCall.FORM) {
+            return control(to).ask(question, request, limit);
+        }
+        Link link = links.compute(to, this::countQuestion);
+        if (closed) {
+            link.close();
+        }
+        CompletableFuture<byte[]> answer = link.control.ask(question, request, limit);
+        var unused = answer.whenComplete((bytes, failure) -> link.questions.decrementAndGet());
+        return answer;
+    }
+
+    /// Runs under the map's lock, so that [#retain] sees the question or has removed the link.
+    private Link countQuestion(Endpoint to, @Nullable Link known) {
+        Link link = known == null ? newLink(to) : known;
+        link.questions.incrementAndGet();
+        return link;
     }
 
     /// Identifies the connection on which a member answers. While it stays the same, so does that
@@ -193,7 +211,10 @@ public final class Links implements AutoCloseable {
     }
 
     private Link newLink(Endpoint to) {
-        return new Link(new Connection(() -> connect(to)), new Connection(() -> connect(to)));
+        return new Link(
+                new Connection(() -> connect(to)),
+                new Connection(() -> connect(to)),
+                new AtomicInteger());
     }
 
     private OutgoingCalls connect(Endpoint to) {
@@ -203,13 +224,20 @@ public final class Links implements AutoCloseable {
         return new OutgoingCalls(to, loop(), it -> Dial.start(this, to, it), opening, broken);
     }
 
-    /// Closes the connections to all other addresses. They open again when they are used.
+    /// Closes the connections to all other addresses. They open again when they are used. Those
+    /// with an open handshake or invitation stay until the next call: that member may be joining.
     public void retain(Collection<Endpoint> kept) {
-        for (Endpoint to : List.copyOf(links.keySet())) {
-            if (!kept.contains(to)) {
-                Optional.ofNullable(links.remove(to)).ifPresent(Link::close);
+        links.forEach((to, link) -> {
+            if (!kept.contains(to) && removeIfIdle(to, link)) {
+                link.close();
             }
-        }
+        });
+    }
+
+    private boolean removeIfIdle(Endpoint to, Link link) {
+        return links.computeIfPresent(
+                        to, (key, now) -> now.equals(link) && now.questions.get() == 0 ? null : now)
+                == null;
     }
 
     /// Fails all current and later calls. The loop goes on, since a server may still use it.

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
-/// A Raft port that sends back what it gets. It never answers `MANAGE`, refuses an empty message,
-/// and lets each message of a `SNAPSHOT` wait for a permit.
+/// A Raft port that sends back what it gets. It refuses an empty message, never answers `MANAGE`
+/// and `FORM`, and lets each message of a `SNAPSHOT` wait for a permit.
 public final class Mirror implements PeerService, AutoCloseable {
 
     public static final int MAX_BYTES = 4 << 20;
@@ -63,9 +63,10 @@ public final class Mirror implements PeerService, AutoCloseable {
 
     @Override
     public CompletionStage<byte[]> answer(PeerCall question, Request request) {
-        return question == PeerCall.MANAGE
+        byte[] content = nonEmpty(request.content());
+        return question == PeerCall.MANAGE || question == PeerCall.FORM
                 ? new CompletableFuture<>()
-                : CompletableFuture.completedFuture(nonEmpty(request.content()));
+                : CompletableFuture.completedFuture(content);
     }
 
     private static byte[] nonEmpty(byte[] message) {

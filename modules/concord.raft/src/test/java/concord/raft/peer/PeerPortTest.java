@@ -3,6 +3,7 @@ package concord.raft.peer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.raft.tls.SecretTls;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.Request;
+import concord.testkit.Await;
 import concord.tls.SharedSecret;
 import java.io.IOException;
 import java.net.Socket;
@@ -215,6 +217,27 @@ class PeerPortTest {
                                 100)) {
             String why = failure(links.ask(mirror.address, PeerCall.HELLO, PING, LIMIT));
             assertTrue(why.contains("has another cluster.secret"), why);
+        }
+    }
+
+    /// A leader may apply one change of the members while it invites the next member.
+    @Test
+    void connectionsToNonMembersAreClosedUnlessAnInvitationIsOpen() {
+        try (Mirror invited = new Mirror(false);
+                Mirror departed = new Mirror(false);
+                Links links = Mirror.links(false)) {
+            assertAnswers(links, departed);
+            var invitation = links.ask(invited.address, PeerCall.FORM, PING, LIMIT);
+            var change = links.ask(departed.address, PeerCall.MANAGE, PING, LIMIT);
+            Await.until(
+                    "the end of the call to the departed member",
+                    () -> {
+                        links.retain(List.of());
+                        return change.isCompletedExceptionally();
+                    });
+            assertTrue(failure(change).contains("closed"), () -> failure(change));
+            assertAnswers(links, invited);
+            assertFalse(invitation.isDone(), invitation::toString);
         }
     }
 
