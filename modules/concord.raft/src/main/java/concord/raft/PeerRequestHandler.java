@@ -116,8 +116,7 @@ record PeerRequestHandler(
             witness.judge(request.from(), Introduction.read(request.content()));
         }
         Watchdog watchdog = parts.watchdog;
-        Optional<String> problem =
-                watchdog.problem().or(start.hasEntered() ? parts.disk::problem : parts.disk::probe);
+        Optional<String> problem = watchdog.problem().or(parts.disk::probe);
         var health =
                 new HealthReport(
                         process,
@@ -284,7 +283,8 @@ record PeerRequestHandler(
     @Override
     public boolean isQuick(PeerCall question) {
         return switch (question) {
-            case HELLO, TERM, CLOCK, READ_INDEX, READ_INDEX_IN_TERM -> start.hasEntered();
+            case HELLO -> start.hasEntered() && parts.disk.isChecked();
+            case TERM, CLOCK, READ_INDEX, READ_INDEX_IN_TERM -> start.hasEntered();
             default -> false;
         };
     }

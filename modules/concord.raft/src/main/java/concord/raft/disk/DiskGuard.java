@@ -33,6 +33,7 @@ public final class DiskGuard {
     private final Observer observer;
     private long nextTry = System.nanoTime();
     private volatile @Nullable Refused refused;
+    private volatile boolean isChecked;
 
     public DiskGuard(
             Path directory,
@@ -54,9 +55,16 @@ public final class DiskGuard {
         return Optional.ofNullable(refused).map(this::message);
     }
 
-    /// Like [#problem], but looks at the disk. [#check] does not run while a member waits to be
-    /// added.
+    /// Whether [#check] has come to a result. It does not run while a member waits to be added.
+    public boolean isChecked() {
+        return isChecked;
+    }
+
+    /// Like [#problem], but looks at the disk until [#isChecked].
     public Optional<String> probe() {
+        if (isChecked) {
+            return problem();
+        }
         try {
             return Optional.ofNullable(refusedAt(space.usableBytes())).map(this::message);
         } catch (IOException e) {
@@ -83,9 +91,13 @@ public final class DiskGuard {
     /// Checks the free space. Called periodically by one thread.
     public void check() throws IOException {
         long usable = space.usableBytes();
-        if (makeRoom(usable)) {
-            return;
+        if (!makeRoom(usable)) {
+            update(usable);
+            isChecked = true;
         }
+    }
+
+    private void update(long usable) {
         @Nullable Refused before = refused;
         @Nullable Refused now = refusedAt(usable);
         if (now == before) {
