@@ -55,7 +55,8 @@ class AutopilotTest {
             fleet.awaitRest(3);
             assertEquals(1, fleet.get("d").quorum().tolerance());
             learner.put("after", Value.of(3));
-            fleet.awaitDecision("d", leaver + " leaves; " + fleet.id("d") + " gets a vote");
+            String reason = leaver + " leaves; " + fleet.id("d") + " gets a vote";
+            fleet.awaitDecision("d", reason::equals);
         }
     }
 

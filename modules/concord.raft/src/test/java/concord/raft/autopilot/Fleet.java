@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -180,15 +181,15 @@ final class Fleet implements AutoCloseable {
 
     /// Waits until a member's last decision ends with the text. A member lists the voters of a
     /// configuration once it is in its log, but the decision only once it is applied.
-    void awaitDecision(String name, String text) {
+    void awaitDecision(String name, Predicate<String> isReason) {
         Concord member = get(name);
         Await.until(
-                () -> "'" + text + "' as the last of " + member.quorum().decisions(),
+                () -> "another last decision than in " + member.quorum().decisions(),
                 Await.PATIENCE,
                 () ->
                         member.quorum().decisions().reversed().stream()
                                 .limit(1)
-                                .anyMatch(it -> it.reason().endsWith(text)));
+                                .anyMatch(it -> isReason.test(it.reason())));
     }
 
     /// A member that was cut off may reach the others before it has their newest configuration.

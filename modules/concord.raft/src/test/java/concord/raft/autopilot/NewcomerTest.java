@@ -86,7 +86,7 @@ class NewcomerTest {
         fleet.awaitRest(1);
         fleet.brakes("b").release();
         assertFails(opening, "interrupted");
-        fleet.awaitDecision("a", " leaves");
+        fleet.awaitDecision("a", reason -> reason.endsWith(" leaves"));
     }
 
     @Test

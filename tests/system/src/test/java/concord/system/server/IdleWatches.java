@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Watches of a key that never changes, each on its own connection.
+/// Watches of the key `idle`, each on its own connection.
 final class IdleWatches implements AutoCloseable {
 
     private static final String REQUEST =

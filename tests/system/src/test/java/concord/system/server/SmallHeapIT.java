@@ -1,5 +1,6 @@
 package concord.system.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,8 @@ import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.ServerProcess;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,7 +41,7 @@ class SmallHeapIT {
                 Image.CONCORD,
                 directory,
                 Map.of("CONCORD_JAVA_OPTS", "-Xmx" + heap),
-                List.of("start", "--http-port", "0"));
+                List.of("start", "--http-port", "0", "--metrics-port", "http"));
     }
 
     /// Writes different values until one is refused.
@@ -84,18 +87,25 @@ class SmallHeapIT {
         new Random(1).nextBytes(raw);
         String json = '"' + HexFormat.of().formatHex(raw, 0, VALUE_MAX_BYTES / 2 - 1) + '"';
         try (ServerProcess server = start("256m");
-                HttpApi api = new HttpApi(server.address());
-                IdleWatches _ = new IdleWatches(server.address(), WATCHES)) {
-            overwriteTwoKeys(key -> api.put(key, raw));
-            overwriteTwoKeys(key -> api.put(key, json));
-            assertEquals(OK, api.delete("a").status());
-
+                HttpApi api = new HttpApi(server.address())) {
+            try (IdleWatches _ = new IdleWatches(server.address(), WATCHES)) {
+                overwriteTwoKeys(key -> api.put(key, raw));
+                overwriteTwoKeys(key -> api.put(key, json));
+                assertEquals(OK, api.delete("a").status());
+            }
             // A busy machine cannot end so many watches within the time limit of a stop.
-            ServerProcess.End end = server.terminate().end();
-            boolean isOnlyLate =
-                    end.err().contains("shutdown did not complete")
-                            && !end.err().contains("Not finished");
-            assertTrue(end.code() == 0 || isOnlyLate, end::toString);
+            Await.until("the end of the watches", () -> areWatchesOver(server, api));
+            server.terminate().succeed();
+        }
+    }
+
+    /// The server notices that a watcher has gone when it sends it an event.
+    private static boolean areWatchesOver(ServerProcess server, HttpApi api) {
+        api.put("idle", "1");
+        try (InputStream metrics = server.address().resolve("/metrics").toURL().openStream()) {
+            return new String(metrics.readAllBytes(), UTF_8).contains("\nconcord_watchers 0");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
