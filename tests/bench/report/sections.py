@@ -240,7 +240,7 @@ def scale(run):
     warmup, seconds = run.once(4), run.each_round(1)
     panels, rows = collections.defaultdict(dict), []
     for dimension, series in dimensions.items():
-        out = run("run", "scale", dimension, keys=run.size(10_000_000), rounds=run.rounds, settle=warmup,
+        out = run("run", "scale", dimension, keys=run.size(10_000_000), rounds=run.rounds,
                   warmup=warmup, seconds=seconds)
         for name, label in series.items():
             sizes = sorted(set(map(int, out.values("size", series=name))))
@@ -250,7 +250,7 @@ def scale(run):
     plot(run.plots / "performance-scale.svg", panels)
     return ("![Cost per operation by number of keys, clients, indexes and watches](performance-scale.svg)\n\n"
             f"{table(['Range', 'Operation', 'Cost at each power of ten'], rows, labels=3)}\n\n"
-            f"{timing(run, seconds, warmup)}")
+            + timing(run, seconds, warmup))
 
 
 @section()

@@ -29,7 +29,6 @@ final class Scale {
     private final Concord concord;
     private final Store store;
     private final SplittableRandom random = new SplittableRandom(1);
-    private boolean settled;
 
     /// Runs operations for some time and returns the cost of one in nanoseconds.
     private interface Sample {
@@ -177,8 +176,7 @@ final class Scale {
     }
 
     private void measure(String series, int size, Sample sample) throws Exception {
-        sample.take(settled ? options.warmup() : options.settle());
-        settled = true;
+        sample.take(options.warmup());
         for (int round = 0; round < options.rounds(); round++) {
             System.out.printf(
                     Locale.ROOT,
