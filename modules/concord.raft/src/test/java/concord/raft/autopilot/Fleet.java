@@ -179,7 +179,7 @@ final class Fleet implements AutoCloseable {
                                 && agreeOnVoters());
     }
 
-    /// Waits until a member's last decision ends with the text. A member lists the voters of a
+    /// Waits until the reason of a member's last decision fits. A member lists the voters of a
     /// configuration once it is in its log, but the decision only once it is applied.
     void awaitDecision(String name, Predicate<String> isReason) {
         Concord member = get(name);
