@@ -7,6 +7,7 @@ import concord.core.Watcher;
 import concord.json.EntryJson;
 import concord.json.JsonOutput;
 import concord.web.WatchRoutes.EventId;
+import concord.web.http.LeaderCheck;
 import concord.web.http.memory.ResponseShare;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,9 +26,12 @@ final class EventStream {
 
     private final Watcher watcher;
     private final ResponseShare room;
+    private final Optional<LeaderCheck> leader;
     private EventId last;
 
-    EventStream(Watcher watcher, EventId last, ResponseShare room) {
+    /// @param leader present if the watch requires a leader
+    EventStream(Watcher watcher, EventId last, ResponseShare room, Optional<LeaderCheck> leader) {
+        this.leader = leader;
         this.room = room;
         this.watcher = watcher;
         this.last = last;
@@ -45,7 +49,8 @@ final class EventStream {
         while (true) {
             Optional<Changes> changes;
             try {
-                changes = watcher.poll(HEARTBEAT);
+                changes = watcher.poll(leader.isPresent() ? LeaderCheck.INTERVAL : HEARTBEAT);
+                leader.ifPresent(LeaderCheck::run);
             } catch (ConcordException.Compacted e) {
                 ended(out, "compacted", e, e.oldestRevision());
                 return;
@@ -53,7 +58,10 @@ final class EventStream {
                 ended(out, "refused", e, 0);
                 return;
             } catch (ConcordException.Unavailable e) {
-                return; // shutting down; the client will reconnect
+                if (leader.isPresent()) {
+                    ended(out, "unavailable", e, 0);
+                }
+                return; // the client will reconnect
             }
             if (changes.isPresent()) {
                 write(out, changes.get());

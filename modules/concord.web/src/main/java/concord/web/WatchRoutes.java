@@ -15,6 +15,7 @@ import concord.core.Watcher;
 import concord.json.Ranges;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
+import concord.web.http.LeaderCheck;
 import concord.web.http.Route;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
@@ -34,11 +35,14 @@ final class WatchRoutes {
     private static final String FROM_REVISION = "from_revision";
     private static final String TYPES = "types";
     private static final String PATTERN = "pattern";
+    private static final String REQUIRE_LEADER = "require_leader";
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
 
+    private final Concord concord;
     private final RequestResolver resolver;
 
     WatchRoutes(Concord concord) {
+        this.concord = concord;
         this.resolver = new RequestResolver(concord);
     }
 
@@ -54,6 +58,7 @@ final class WatchRoutes {
                         FROM_REVISION,
                         TYPES,
                         PATTERN,
+                        REQUIRE_LEADER,
                         CONSISTENCY));
     }
 
@@ -85,8 +90,12 @@ final class WatchRoutes {
         if (pattern.isPresent()) {
             watch = watch.pattern(pattern.get());
         }
+        Optional<LeaderCheck> leader =
+                exchange.query().flag(REQUIRE_LEADER)
+                        ? Optional.of(new LeaderCheck(concord))
+                        : Optional.empty();
         Watcher watcher = store.watch(watch);
-        EventStream events = new EventStream(watcher, after, exchange.budget().events());
+        EventStream events = new EventStream(watcher, after, exchange.budget().events(), leader);
         return Answer.live(TYPE, watcher, events.greeting(), events::write);
     }
 

@@ -7,6 +7,7 @@ import concord.core.auth.Access;
 import concord.proto.Names;
 import concord.proto.v1.Consistency;
 import concord.web.grpc.wire.Call;
+import concord.web.http.LeaderCheck;
 
 /// Applies a call's identity, deadline and consistency to the member. Services obtain their store
 /// only through this class.
@@ -34,6 +35,11 @@ final class CallResolver {
     Store store(Call call, Consistency consistency) {
         Store store = store(call);
         return Names.consistency(consistency).map(store::reading).orElse(store);
+    }
+
+    /// Returns the check for a new watch that requires a leader.
+    LeaderCheck leaderCheck() {
+        return new LeaderCheck(concord);
     }
 
     /// Returns the cluster membership API.

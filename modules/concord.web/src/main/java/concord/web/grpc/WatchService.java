@@ -15,6 +15,7 @@ import concord.proto.v1.WatchRequest;
 import concord.proto.v1.WatchResponse;
 import concord.web.grpc.wire.Call;
 import concord.web.grpc.wire.Method;
+import concord.web.http.LeaderCheck;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -77,10 +78,13 @@ final class WatchService {
         Watch watch = new Watch(range, types(request), pattern(request), OptionalLong.of(from));
         try (Watcher watcher = store.watch(watch)) {
             call.whenEnded(watcher::close);
-            answers.accept(passed(from - 1));
+            boolean requiresLeader = request.getRequireLeader();
+            Duration heartbeat = requiresLeader ? LeaderCheck.INTERVAL : Duration.ZERO;
+            LeaderCheck leader = resolver.leaderCheck();
             long told = from - 1;
+            answers.accept(passed(told).setHeartbeatMillis((int) heartbeat.toMillis()).build());
             while (true) {
-                Optional<Changes> next = watcher.poll(quiet);
+                Optional<Changes> next = watcher.poll(requiresLeader ? heartbeat : quiet);
                 if (next.isPresent()) {
                     Changes changes = next.get();
                     int known = changes.revision() == from ? request.getFromPosition() : 0;
@@ -88,9 +92,13 @@ final class WatchService {
                         send(changes, known, request.getOmitPrevious(), answers);
                     }
                     told = changes.revision();
-                } else if (watcher.passed() > told) {
+                }
+                if (requiresLeader) {
+                    leader.run();
+                }
+                if (next.isEmpty() && (requiresLeader || watcher.passed() > told)) {
                     told = watcher.passed();
-                    answers.accept(passed(told));
+                    answers.accept(passed(told).build());
                 }
             }
         }
@@ -110,8 +118,8 @@ final class WatchService {
     }
 
     /// Returns a progress message: all events up to the revision have been delivered.
-    private static WatchResponse passed(long revision) {
-        return WatchResponse.newBuilder().setRevision(revision).setComplete(true).build();
+    private static WatchResponse.Builder passed(long revision) {
+        return WatchResponse.newBuilder().setRevision(revision).setComplete(true);
     }
 
     private static Optional<String> pattern(WatchRequest request) {

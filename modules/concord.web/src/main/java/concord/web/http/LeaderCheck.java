@@ -1,0 +1,49 @@
+package concord.web.http;
+
+import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
+import java.time.Duration;
+
+/// Ends a watch that requires a leader once its member has stopped receiving changes.
+public final class LeaderCheck {
+
+    /// The interval of the checks, and of the heartbeats of an idle watch that has passed them.
+    public static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /// Long enough for the rest of an ordinary election.
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Concord concord;
+    private long checkedNanos = System.nanoTime();
+
+    /// Creates the check of one watch.
+    public LeaderCheck(Concord concord) {
+        this.concord = concord;
+    }
+
+    /// Checks the member if that is due. A member that is not ready may still follow its leader, as
+    /// with a full disk, so a strong read decides.
+    ///
+    /// @throws ConcordException.Unavailable if the watch must end
+    public void run() {
+        long now = System.nanoTime();
+        if (now - checkedNanos < INTERVAL.toNanos()) {
+            return;
+        }
+        checkedNanos = now;
+        concord.status().problem().ifPresent(this::requireRead);
+    }
+
+    private void requireRead(String problem) {
+        try {
+            var unused = concord.store().reading(Consistency.STRONG).timeout(READ_TIMEOUT).get("/");
+        } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
+            throw new ConcordException.Unavailable(
+                    "the watch has ended, because this member receives no changes ("
+                            + problem
+                            + "); resume it at another member",
+                    e);
+        }
+    }
+}
