@@ -9,6 +9,7 @@ module concord.client {
     requires concord.tls; // certificates from files that may change
     requires io.grpc; // channels, deadlines, statuses
     requires io.grpc.netty.shaded; // the transport (ADR 19)
+    requires io.grpc.protobuf; // the messages of the health check
     requires io.grpc.stub; // blocking calls
     requires static org.jspecify; // null contracts, checked at compile time only
 

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the failed attempts of an operation and what they imply about its outcome.
 final class Attempts {
 
-    private final Channels channels;
+    private final Failover failover;
     private final Repeat repeat;
     private final Duration timeout;
     private int count;
+    private int abandoned;
     private boolean seen;
     private @Nullable StatusRuntimeException last;
 
@@ -22,21 +23,29 @@ final class Attempts {
     /// The last refusal by another cluster.
     private @Nullable StatusRuntimeException foreign;
 
-    Attempts(Channels channels, Repeat repeat, Budget budget) {
-        this.channels = channels;
+    Attempts(Failover failover, Repeat repeat, Budget budget) {
+        this.failover = failover;
         this.repeat = repeat;
         this.timeout = budget.timeout();
     }
 
-    void add(StatusRuntimeException failure, SendTracer sent) {
+    /// Begins another attempt.
+    Attempt next(Repeat how) {
+        return new Attempt(failover, how, timeout, abandoned);
+    }
+
+    void add(StatusRuntimeException failure, Traffic sent) {
         count++;
+        if (ResponseStream.wasAbandoned(failure)) {
+            abandoned++;
+        }
         if (ClusterPin.isForeign(failure)) {
             foreign = failure;
         } else {
             seen |= sent.mayHaveBeenSeen(failure.getStatus());
         }
         last = failure;
-        if (!isLate(failure)) {
+        if (!isLate(failure) && !ResponseStream.wasAbandoned(failure)) {
             telling = failure;
         }
     }
@@ -72,27 +81,27 @@ final class Attempts {
         }
         if (foreign != null) {
             return new ConcordException.Unavailable(
-                    Failures.message(foreign.getStatus()) + " (" + channels + ")" + outcome(),
+                    Failures.message(foreign.getStatus()) + " (" + failover + ")" + outcome(),
                     foreign);
         }
         if (count == 1 && Failures.isTold(failure.getTrailers())) {
             return Failures.of(failure.getStatus(), failure.getTrailers()); // reported by a server
         }
         StatusRuntimeException why = telling == null ? failure : telling;
-        if (channels.isClosed()) {
+        if (failover.isClosed()) {
             return new ConcordException.Unavailable("the client is closed" + outcome(), why);
         }
         String said = Failures.message(why.getStatus());
         if (!seen) {
             return new ConcordException.Unavailable(
-                    "no server answers at " + channels + ": " + said + outcome(), why);
+                    "no server answers at " + failover + ": " + said + outcome(), why);
         }
         if (isLate(failure)) {
             return repeat.write
                     ? ConcordException.Timeout.ofWrite(timeout)
                     : ConcordException.Timeout.ofRead(timeout);
         }
-        return new ConcordException.Unavailable(said + " (" + channels + ")" + outcome(), why);
+        return new ConcordException.Unavailable(said + " (" + failover + ")" + outcome(), why);
     }
 
     private String outcome() {

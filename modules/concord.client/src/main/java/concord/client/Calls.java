@@ -1,68 +1,77 @@
 package concord.client;
 
+import com.google.protobuf.Empty;
 import concord.core.ConcordException;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
-/// Makes calls with failover. A failed call is retried on the next server if [Repeat] allows it and
-/// the operation has time left.
+/// Makes calls with failover. A failed call is retried on the next connection if [Repeat] allows it
+/// and the operation has time left.
 ///
-/// With several servers, an attempt gets half of the remaining time, so that a partitioned member
-/// cannot use all of it. The same limit applies to connecting for a non-idempotent call, since
-/// nothing is sent until the connection is ready.
+/// With several endpoints, an attempt gets half of the remaining time, so that a member that passes
+/// its health check and still does not answer cannot use all of it.
 final class Calls {
 
-    private static final long LEAST_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SHORTEST_PAUSE_MILLIS = 10;
     private static final long LONGEST_PAUSE_MILLIS = 500;
 
-    /// One attempt.
-    @FunctionalInterface
-    interface Attempt<R> {
-        R on(Channel channel, CallOptions options, long patienceNanos);
+    /// A connection that has been idle for longer may have been forgotten by a firewall.
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Failover failover;
+    private volatile boolean hasConnected;
+
+    Calls(Failover failover) {
+        this.failover = failover;
     }
 
-    private final Channels channels;
-
-    Calls(Channels channels) {
-        this.channels = channels;
+    Failover failover() {
+        return failover;
     }
 
-    Channels channels() {
-        return channels;
+    /// Whether any call has succeeded.
+    boolean hasConnected() {
+        return hasConnected;
     }
 
     /// Makes a unary call.
     <Q, R> R ask(MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
-        return call(
-                repeat,
-                budget,
-                (channel, options, patience) ->
-                        ClientCalls.blockingUnaryCall(
-                                channel,
-                                method,
-                                options.withDeadlineAfter(patience, TimeUnit.NANOSECONDS),
-                                request));
+        return call(repeat, budget, (attempt, patience) -> ask(attempt, method, request, patience));
+    }
+
+    private static <Q, R> R ask(
+            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
+        CallOptions options =
+                attempt.options().withDeadlineAfter(patienceNanos, TimeUnit.NANOSECONDS);
+        return ResponseStream.of(attempt, method, options, request).only();
     }
 
     /// Opens a response stream and waits for its first message.
     <Q, R> ResponseStream<R> open(
             MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
-        return stream(method, request, repeat, budget, incoming -> incoming);
+        return call(
+                repeat, budget, (attempt, patience) -> open(attempt, method, request, patience));
+    }
+
+    private static <Q, R> ResponseStream<R> open(
+            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
+        var incoming = ResponseStream.of(attempt, method, attempt.options(), request);
+        incoming.awaitFirst(patienceNanos);
+        return incoming;
     }
 
     /// Reads a whole response stream, starting over if it is interrupted.
     <Q, R> List<R> all(MethodDescriptor<Q, R> method, Q request, Budget budget) {
-        return stream(method, request, Repeat.READ, budget, incoming -> incoming.rest(budget));
+        return call(
+                Repeat.READ,
+                budget,
+                (attempt, patience) -> open(attempt, method, request, patience).rest(budget));
     }
 
     /// Uploads a file to the current server and waits for the response. The input cannot be read
@@ -70,10 +79,10 @@ final class Calls {
     ///
     /// @param unknown appended to the error message if the response is lost
     <Q, R> R upload(MethodDescriptor<Q, R> method, Upload<Q> upload, String unknown) {
-        if (channels.isClosed()) {
+        if (failover.isClosed()) {
             throw closed();
         }
-        return RequestStream.send(channels.channel(channels.current()), method, upload, unknown);
+        return RequestStream.send(failover.current(), method, upload, unknown);
     }
 
     /// Produces the request messages of an upload.
@@ -84,43 +93,27 @@ final class Calls {
         void to(RequestStream.Sink<Q> sink) throws IOException;
     }
 
-    private <Q, R, T> T stream(
-            MethodDescriptor<Q, R> method,
-            Q request,
-            Repeat repeat,
-            Budget budget,
-            Function<ResponseStream<R>, T> then) {
-        return call(
-                repeat,
-                budget,
-                (channel, options, patience) -> {
-                    var incoming = ResponseStream.of(channel, method, options, request);
-                    incoming.awaitFirst(patience);
-                    return then.apply(incoming);
-                });
-    }
-
-    private <R> R call(Repeat repeat, Budget budget, Attempt<R> attempt) {
-        Attempts past = new Attempts(channels, repeat, budget);
+    /// @param work makes one attempt, within a time in nanoseconds
+    private <R> R call(Repeat repeat, Budget budget, BiFunction<Attempt, Long, R> work) {
+        Attempts past = new Attempts(failover, repeat, budget);
         while (true) {
-            if (channels.isClosed()) {
+            if (failover.isClosed()) {
                 throw past.count() == 0 ? closed() : past.unanswered();
             }
             long left = budget.leftNanos();
             if (left <= 0) {
                 throw past.unanswered();
             }
-            int number = channels.current();
-            SendTracer sent = new SendTracer();
+            Attempt attempt = past.next(repeat);
             try {
-                if (!repeat.anywhere) {
-                    awaitConnection(number, half(left));
+                if (!repeat.anywhere && !attempt.connection().wasHeardWithin(IDLE_NANOS)) {
+                    tryOut(past.next(Repeat.READ), half(left));
+                    attempt = past.next(repeat);
                     left = budget.leftNanos();
                 }
-                return attempt.on(
-                        channels.channel(number),
-                        CallOptions.DEFAULT.withStreamTracerFactory(sent),
-                        repeat.anywhere ? half(left) : left);
+                R result = work.apply(attempt, repeat.anywhere ? half(left) : left);
+                hasConnected = true;
+                return result;
             } catch (StatusRuntimeException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw interrupted(repeat, e);
@@ -128,11 +121,8 @@ final class Calls {
                 if (!Failures.isPassing(e.getStatus(), e.getTrailers()) && !past.isUnsure(e)) {
                     throw Failures.of(e.getStatus(), e.getTrailers());
                 }
-                if (ClusterPin.isForeign(e)) {
-                    channels.disconnect(number);
-                }
-                channels.leave(number);
-                past.add(e, sent);
+                attempt.failed(e.getStatus());
+                past.add(e, attempt.traffic());
             }
             if (past.isOver()) {
                 throw past.unanswered();
@@ -141,35 +131,31 @@ final class Calls {
         }
     }
 
-    /// Returns half of the remaining time, or all of it if there is only one server.
+    /// Shows that a connection works, before a call that cannot be repeated is risked on it.
+    private static void tryOut(Attempt attempt, long patienceNanos) {
+        try {
+            var unused =
+                    ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), patienceNanos);
+        } catch (StatusRuntimeException e) {
+            if (Failures.isPassing(e.getStatus(), e.getTrailers())) {
+                throw e;
+            }
+        }
+    }
+
+    /// Returns half of the remaining time, or all of it if there is only one endpoint.
     private long half(long left) {
-        return channels.count() > 1
-                ? Math.max(left / 2, Math.min(left, LEAST_PATIENCE_NANOS))
+        return failover.endpoints() > 1
+                ? Math.max(left / 2, Math.min(left, Attempt.TELLING_TIMEOUT_NANOS))
                 : left;
     }
 
-    private void awaitConnection(int number, long patience) {
-        try {
-            if (!channels.awaitConnection(number, patience)) {
-                throw Status.UNAVAILABLE
-                        .withDescription(
-                                "no connection within "
-                                        + TimeUnit.NANOSECONDS.toMillis(patience)
-                                        + " ms")
-                        .asRuntimeException();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw interrupted(Repeat.READ, e); // nothing was sent
-        }
-    }
-
-    /// Backs off after every server has failed, longer in each round.
+    /// Backs off after every endpoint has failed, longer in each round.
     private void pause(Repeat repeat, int failures, Budget budget) {
-        if (failures % channels.count() != 0) {
+        if (failures % failover.endpoints() != 0) {
             return;
         }
-        int rounds = failures / channels.count();
+        int rounds = failures / failover.endpoints();
         long millis = Math.min(LONGEST_PAUSE_MILLIS, SHORTEST_PAUSE_MILLIS << Math.min(rounds, 10));
         long spread = ThreadLocalRandom.current().nextLong(millis / 2, millis + 1);
         long left = TimeUnit.NANOSECONDS.toMillis(budget.leftNanos());

@@ -2,12 +2,8 @@ package concord.client;
 
 import concord.tls.ClientTls;
 import concord.tls.TlsFile;
-import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
-import io.grpc.ConnectivityState;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -18,28 +14,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
-/// Holds one channel per server and selects the current server, which changes only when a call
-/// fails. Any member can serve any request.
-final class Channels implements AutoCloseable {
+/// Opens numbered connections. Consecutive numbers go through the endpoints, and each round prefers
+/// the next address of every host name.
+final class Channels {
 
-    /// The keepalive interval while calls are in flight, and the keepalive timeout.
-    private static final long SILENCE_SECONDS = 10;
+    /// The keepalive interval while calls are in flight.
+    private static final long KEEPALIVE_SECONDS = 10;
 
-    private static final long SIGN_OF_LIFE_SECONDS = 5;
+    /// Generous, because a ping waits behind the data on a slow link. It only ends the calls that
+    /// cannot move to another connection.
+    private static final long KEEPALIVE_TIMEOUT_SECONDS = 30;
 
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final List<Endpoint> endpoints;
-    private final List<ManagedChannel> channels = new ArrayList<>();
-    private final AtomicInteger current = new AtomicInteger();
-    private final ClusterPin pin = new ClusterPin();
-    private volatile boolean closed;
+    private final Optional<SslContext> tls;
+    private final List<ClientInterceptor> interceptors = new ArrayList<>();
 
     /// @param authority the CA certificates to trust; if empty, Java's trust store
     /// @param own the client certificate and key for mutual TLS
@@ -51,34 +45,33 @@ final class Channels implements AutoCloseable {
             Optional<Client.Certificate> own,
             Traces traces) {
         this.endpoints = endpoints;
-        Optional<SslContext> tls =
+        this.tls =
                 endpoints.stream().anyMatch(Endpoint::secure)
                         ? Optional.of(tls(authority, own))
                         : Optional.empty();
-        for (Endpoint endpoint : endpoints) {
-            channels.add(channel(endpoint, token, tls, traces));
-        }
+        interceptors.add(traces);
+        interceptors.add(new ClusterPin());
+        token.map(Channels::withToken).ifPresent(interceptors::add);
     }
 
-    private ManagedChannel channel(
-            Endpoint endpoint, Optional<String> token, Optional<SslContext> tls, Traces traces) {
+    /// Returns a connection, which its first call establishes.
+    Connection open(int number) {
+        Endpoint endpoint = endpoints.get(Math.floorMod(number, count()));
         var builder =
-                endpoint.hasUnderscore()
-                        ? UnderscoreResolver.channelTo(endpoint)
-                        : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
-        builder.maxInboundMessageSize(Integer.MAX_VALUE) // as large as values may be
-                .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS)
-                .disableServiceConfigLookUp()
-                .disableRetry(); // Calls decides on retries
-        builder.intercept(traces, pin);
-        token.map(Channels::withToken).ifPresent(builder::intercept);
+                HostResolver.channelTo(endpoint, number / count())
+                        .maxInboundMessageSize(Integer.MAX_VALUE) // as large as values may be
+                        .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                        .keepAliveTimeout(KEEPALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        // Without a retry policy, gRPC repeats only what no server has processed,
+                        // as after a GOAWAY. Calls decides on all other retries.
+                        .disableServiceConfigLookUp()
+                        .intercept(interceptors);
         if (endpoint.secure()) {
             builder.sslContext(tls.orElseThrow());
         } else {
             builder.usePlaintext();
         }
-        return builder.build();
+        return new Connection(builder.build(), number);
     }
 
     private static ClientInterceptor withToken(String token) {
@@ -112,69 +105,9 @@ final class Channels implements AutoCloseable {
                 false);
     }
 
-    /// Returns the number of servers.
+    /// Returns the number of endpoints.
     int count() {
-        return channels.size();
-    }
-
-    /// Returns the index of the current server.
-    int current() {
-        return current.get();
-    }
-
-    /// Returns the channel at an index.
-    Channel channel(int number) {
-        ManagedChannel channel = channels.get(number);
-        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-            channel.resetConnectBackoff(); // Calls does its own backoff
-        }
-        return channel;
-    }
-
-    /// Waits until the connection is ready or has failed.
-    ///
-    /// @return false on timeout
-    boolean awaitConnection(int number, long patienceNanos) throws InterruptedException {
-        ManagedChannel channel = channels.get(number);
-        long end = System.nanoTime() + patienceNanos;
-        ConnectivityState state = channel.getState(true);
-        while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
-            CountDownLatch changed = new CountDownLatch(1);
-            channel.notifyWhenStateChanged(state, changed::countDown);
-            if (!changed.await(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                return false;
-            }
-            state = channel.getState(true);
-        }
-        return true;
-    }
-
-    /// Switches to the next server, unless another thread already has.
-    void leave(int number) {
-        current.compareAndSet(number, (number + 1) % channels.size());
-    }
-
-    /// Gives up the connection to a server. Its address may lead to another one next time.
-    void disconnect(int number) {
-        channels.get(number).enterIdle();
-    }
-
-    /// Whether the client is closed.
-    boolean isClosed() {
-        return closed;
-    }
-
-    @Override
-    public void close() {
-        closed = true;
-        channels.forEach(ManagedChannel::shutdownNow);
-        try {
-            for (ManagedChannel channel : channels) {
-                channel.awaitTermination(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        return endpoints.size();
     }
 
     @Override

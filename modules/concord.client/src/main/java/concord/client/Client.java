@@ -32,10 +32,10 @@ import java.util.regex.Pattern;
 /// }
 /// ```
 ///
-/// A client is thread-safe, and one per process is enough. It connects to each server on first use
-/// and fails over to the next when a call fails. Reads and idempotent writes are then retried
-/// within their timeout; an idempotency key ensures that a retried write takes effect only once.
-/// Closing the client cancels calls in flight.
+/// A client is thread-safe, and one per process is enough. It connects on first use, and moves to
+/// another server when its own fails, falls silent or loses its leader. Reads and idempotent writes
+/// are then retried within their timeout; an idempotency key ensures that a retried write takes
+/// effect only once. Closing the client cancels calls in flight.
 ///
 /// A client stays with the first cluster that answers it. If that is recovered or replaced, calls
 /// fail with [ConcordException.Unavailable], and the program needs a new client.
@@ -49,20 +49,21 @@ public final class Client implements AutoCloseable {
     /// A client certificate chain and its private key, as PEM files.
     record Certificate(Path chain, Path key) {}
 
-    private final Channels channels;
+    private final Failover failover;
     private final Remote remote;
     private final Access access;
 
     private Client(Builder builder) {
         Traces traces = new Traces(builder.traceContext);
-        channels =
+        Channels channels =
                 new Channels(
                         builder.endpoints,
                         builder.token,
                         builder.authority,
                         builder.certificate,
                         traces);
-        remote = new Remote(new Calls(channels), new Context(Optional.empty(), builder.timeout));
+        failover = new Failover(channels);
+        remote = new Remote(new Calls(failover), new Context(Optional.empty(), builder.timeout));
         access =
                 new AccessFacade(
                         new RemoteHandler(remote.calls(), new OrderedExecutor(traces), names()),
@@ -134,7 +135,7 @@ public final class Client implements AutoCloseable {
     /// Closes the connections and cancels calls in flight.
     @Override
     public void close() {
-        channels.close();
+        failover.close();
     }
 
     /// Configures a [Client].

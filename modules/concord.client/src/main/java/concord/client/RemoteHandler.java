@@ -92,7 +92,12 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
 
     @Override
     public boolean hasEnded() {
-        return calls.channels().isClosed();
+        return calls.failover().isClosed();
+    }
+
+    @Override
+    public boolean hasConnected() {
+        return calls.hasConnected();
     }
 
     @Override
@@ -188,10 +193,10 @@ record RemoteHandler(Calls calls, OrderedExecutor lanes, Supplier<String> names)
                         .setId(id)
                         .setTtlMillis(Lifetime.checked(ttl).toMillis())
                         .build();
+        // A spare lease only expires, but a chosen id would collide with itself.
+        Repeat repeat = id == 0 ? Repeat.SAME_WRITE : Repeat.UNSEEN_WRITE;
         Lease lease =
-                Leases.lease(
-                        remote.ask(LeaseGrpc.getGrantMethod(), request, Repeat.UNSEEN_WRITE)
-                                .getLease());
+                Leases.lease(remote.ask(LeaseGrpc.getGrantMethod(), request, repeat).getLease());
         if (id != 0 && lease.id() != id) {
             throw new ConcordException.InvalidRequest(
                     "the server does not support chosen lease ids; upgrade it");

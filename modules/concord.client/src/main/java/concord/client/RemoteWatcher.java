@@ -11,7 +11,7 @@ import concord.proto.v1.Event;
 import concord.proto.v1.WatchGrpc;
 import concord.proto.v1.WatchRequest;
 import concord.proto.v1.WatchResponse;
-import io.grpc.CallOptions;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -26,48 +26,56 @@ import org.jspecify.annotations.Nullable;
 /// A watch with failover. After a disconnect it resumes from the last revision and position
 /// received, so no change is skipped or repeated. It keeps reconnecting as long as it is read.
 ///
+/// It requires a leader, so a member that is cut off ends it, and any other sends heartbeats.
+///
 /// A revision may span several messages and is delivered only when complete.
 final class RemoteWatcher implements Watcher {
 
     private static final System.Logger LOG = System.getLogger("concord.client");
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Remote remote;
+    /// The time for a server's first response when the watch resumes.
+    private static final long RESUME_NANOS = Client.DEFAULT_TIMEOUT.toNanos();
+
+    private static final long LONGEST_SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Failover failover;
     private final WatchRequest wanted;
     private volatile boolean closed;
     private volatile @Nullable ResponseStream<WatchResponse> incoming;
 
-    /// The current server, when the request was sent, and whether the server has responded.
-    private int server;
-
-    private long askedNanos;
+    /// Whether the current stream has had its first message.
     private boolean answered;
 
-    /// The number of servers in a row that have not responded.
+    /// The longest silence of a healthy stream; 0 if the server sends no heartbeats.
+    private long silenceNanos;
+
+    /// The number of streams in a row that fell silent. Each gives the next more time.
+    private int silences;
+
+    /// The number of connections in a row on which the watch has not resumed.
     private int misses;
 
     /// The earliest time of the next attempt.
-    private long pauseEndNanos;
+    private long pauseEndNanos = System.nanoTime();
 
     /// The revision to resume from. The number of buffered changes is the position within it.
     private long revision;
 
     private final List<Change> gathered = new ArrayList<>();
 
-    private RemoteWatcher(Remote remote, WatchRequest wanted) {
-        this.remote = remote;
+    private RemoteWatcher(Failover failover, WatchRequest wanted) {
+        this.failover = failover;
         this.wanted = wanted;
     }
 
     /// Starts a watch that sees every change made after this method returns.
     static Watcher begin(Remote remote, Watch watch) {
-        var watcher = new RemoteWatcher(remote, request(remote, watch));
+        var watcher = new RemoteWatcher(remote.calls().failover(), request(remote, watch));
         var first = remote.open(WatchGrpc.getWatchMethod(), watcher.wanted);
-        watcher.server = remote.calls().channels().current();
         watcher.incoming = first;
-        watcher.answered = true;
         try {
-            first.next(0).ifPresent(watcher::take);
+            first.next(0).ifPresent(message -> watcher.receive(first, message));
         } catch (TimeoutException e) {
             throw new IllegalStateException("the first message was already received", e);
         }
@@ -78,7 +86,8 @@ final class RemoteWatcher implements Watcher {
         var request =
                 WatchRequest.newBuilder()
                         .setKeys(Ranges.keys(watch.range()))
-                        .setConsistency(remote.consistency());
+                        .setConsistency(remote.consistency())
+                        .setRequireLeader(true);
         for (Change.Type type : watch.types()) {
             request.addTypes(
                     switch (type) {
@@ -133,7 +142,7 @@ final class RemoteWatcher implements Watcher {
         if (closed) {
             throw new ConcordException.Unavailable("the watcher is closed");
         }
-        if (remote.calls().channels().isClosed()) {
+        if (failover.isClosed()) {
             throw Calls.closed();
         }
     }
@@ -144,13 +153,12 @@ final class RemoteWatcher implements Watcher {
     private @Nullable Changes read(ResponseStream<WatchResponse> from, Budget budget)
             throws TimeoutException {
         try {
-            Optional<WatchResponse> message = from.next(patience(budget));
+            long patience = Math.min(budget.leftNanos(), silenceLeftNanos(from));
+            Optional<WatchResponse> message = from.next(patience);
             if (message.isPresent()) {
-                answered = true;
-                misses = 0;
-                return take(message.get());
+                return receive(from, message.get());
             }
-            cut("the server closed the stream");
+            cut(from, Status.UNAVAILABLE.withDescription("the server closed the stream"));
         } catch (StatusRuntimeException e) {
             check();
             if (Thread.currentThread().isInterrupted()) {
@@ -160,13 +168,18 @@ final class RemoteWatcher implements Watcher {
             if (!Failures.isPassing(e.getStatus(), e.getTrailers())) {
                 throw Failures.of(e.getStatus(), e.getTrailers());
             }
-            if (ClusterPin.isForeign(e)) {
-                leaveForeign(e);
+            cut(from, e.getStatus());
+            // As after a recovery or a restore, no endpoint leads to the client's cluster.
+            if (ClusterPin.isForeign(e) && misses > failover.endpoints()) {
+                throw ConcordException.reported(
+                        ErrorCode.COMPACTED,
+                        "the watch cannot resume: " + Failures.message(e.getStatus()),
+                        revision);
             }
-            cut(Failures.message(e.getStatus()));
         } catch (TimeoutException e) {
-            if (!answered && answerNanos() <= 0) {
-                cut("no response within " + remote.timeout().toMillis() + " ms");
+            if (silenceLeftNanos(from) <= 0) {
+                silences++;
+                cut(from, Status.DEADLINE_EXCEEDED.withDescription("the server is silent"));
             } else if (budget.leftNanos() <= 0) {
                 throw e;
             }
@@ -174,27 +187,26 @@ final class RemoteWatcher implements Watcher {
         return null;
     }
 
-    /// Ends the watch once the other servers have failed too, as after a recovery or a restore.
-    private void leaveForeign(StatusRuntimeException refusal) {
-        Channels channels = remote.calls().channels();
-        channels.disconnect(server);
-        if (misses >= channels.count()) {
-            throw ConcordException.reported(
-                    ErrorCode.COMPACTED,
-                    "the watch cannot resume: " + Failures.message(refusal.getStatus()),
-                    revision);
+    /// Returns the time until the stream counts as dead. Its connection can be healthy
+    /// nevertheless, since a proxy may lead each call to another member.
+    private long silenceLeftNanos(ResponseStream<WatchResponse> stream) {
+        long limit = answered ? silenceNanos : RESUME_NANOS;
+        return limit == 0
+                ? Long.MAX_VALUE
+                : Math.min(limit * (silences + 1), LONGEST_SILENCE_NANOS)
+                        - stream.attempt().traffic().silentNanos();
+    }
+
+    private @Nullable Changes receive(ResponseStream<WatchResponse> from, WatchResponse message) {
+        if (!answered) {
+            answered = true;
+            misses = 0;
+            silenceNanos = TimeUnit.MILLISECONDS.toNanos(2L * message.getHeartbeatMillis());
+            from.attempt().idle();
+        } else {
+            silences = 0;
         }
-    }
-
-    /// Limits the wait for a server's first response to the operation timeout.
-    private long patience(Budget budget) {
-        long left = Math.max(0, budget.leftNanos());
-        return answered ? left : Math.clamp(answerNanos(), 0, left);
-    }
-
-    /// Returns the time that the current server has left to respond.
-    private long answerNanos() {
-        return new Budget(askedNanos, remote.timeout()).leftNanos();
+        return take(message);
     }
 
     private @Nullable Changes take(WatchResponse message) {
@@ -216,19 +228,20 @@ final class RemoteWatcher implements Watcher {
         return changes;
     }
 
-    private void cut(String why) {
-        ResponseStream<WatchResponse> broken = incoming;
-        if (broken != null) {
-            broken.close();
-        }
+    private void cut(ResponseStream<WatchResponse> broken, Status why) {
+        broken.close();
         incoming = null;
-        remote.calls().channels().leave(server);
+        broken.attempt().failed(why);
         if (answered) {
             LOG.log(
                     Level.DEBUG,
-                    () -> "resuming an interrupted watch from revision " + revision + ": " + why);
+                    () ->
+                            "resuming an interrupted watch from revision "
+                                    + revision
+                                    + ": "
+                                    + Failures.message(why));
         } else {
-            misses++;
+            misses += broken.attempt().connection().isRetired() ? 1 : 0;
             pauseEndNanos = System.nanoTime() + PAUSE_NANOS;
         }
     }
@@ -255,16 +268,10 @@ final class RemoteWatcher implements Watcher {
                         .setFromRevision(revision)
                         .setFromPosition(gathered.size())
                         .build();
-        Channels channels = remote.calls().channels();
-        server = channels.current();
-        askedNanos = System.nanoTime();
         answered = false;
+        Attempt attempt = new Attempt(failover, Repeat.READ, Client.DEFAULT_TIMEOUT, 0);
         var asked =
-                ResponseStream.of(
-                        channels.channel(server),
-                        WatchGrpc.getWatchMethod(),
-                        CallOptions.DEFAULT,
-                        request);
+                ResponseStream.of(attempt, WatchGrpc.getWatchMethod(), attempt.options(), request);
         incoming = asked;
         if (closed) { // a concurrent close may have missed this call
             asked.close();

@@ -4,7 +4,7 @@ package concord.client;
 enum Repeat {
     /// A read, which is always safe to retry.
     READ(true, false),
-    /// An idempotent write: it has an idempotency key, or repeating it changes nothing.
+    /// An idempotent write: it has an idempotency key, or repeating it does no harm.
     SAME_WRITE(true, true),
     /// A non-idempotent write, retried only if it certainly reached no server.
     UNSEEN_WRITE(false, true);

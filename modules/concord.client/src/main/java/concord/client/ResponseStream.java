@@ -13,6 +13,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,28 +26,52 @@ import org.jspecify.annotations.Nullable;
 /// is consumed, so a slow reader slows the server instead of filling a buffer.
 final class ResponseStream<R> implements AutoCloseable {
 
+    private static final Status ABANDONED =
+            Status.CANCELLED.withDescription("no response, and another connection was opened");
+
+    private final Attempt attempt;
     private final BlockingClientCall<?, R> call;
     private final AtomicReference<Metadata> trailers;
     private @Nullable R first;
 
-    private ResponseStream(BlockingClientCall<?, R> call, AtomicReference<Metadata> trailers) {
+    private ResponseStream(
+            Attempt attempt, BlockingClientCall<?, R> call, AtomicReference<Metadata> trailers) {
+        this.attempt = attempt;
         this.call = call;
         this.trailers = trailers;
     }
 
     /// Starts a call without blocking.
     static <Q, R> ResponseStream<R> of(
-            Channel channel, MethodDescriptor<Q, R> method, CallOptions options, Q request) {
+            Attempt attempt, MethodDescriptor<Q, R> method, CallOptions options, Q request) {
         // The call does not retain its trailers.
         var trailers = new AtomicReference<Metadata>();
         Channel noting =
                 ClientInterceptors.intercept(
-                        channel,
+                        attempt.connection(),
                         MetadataUtils.newCaptureMetadataInterceptor(
                                 new AtomicReference<>(), trailers));
         return new ResponseStream<>(
+                attempt,
                 ClientCalls.blockingV2ServerStreamingCall(noting, method, options, request),
                 trailers);
+    }
+
+    /// Whether a call has failed because the client gave up its silent connection.
+    static boolean wasAbandoned(StatusRuntimeException failure) {
+        return ABANDONED.equals(failure.getStatus());
+    }
+
+    Attempt attempt() {
+        return attempt;
+    }
+
+    /// Waits for the one response of a call that has a deadline.
+    ///
+    /// @throws StatusRuntimeException if the call fails
+    R only() {
+        awaitFirst(Long.MAX_VALUE);
+        return rest(Budget.of(ChronoUnit.FOREVER.getDuration())).getFirst();
     }
 
     /// Waits for the first response, which [#next] then returns.
@@ -98,13 +123,34 @@ final class ResponseStream<R> implements AutoCloseable {
             return Optional.of(early);
         }
         try {
-            return Optional.ofNullable(call.read(patienceNanos, TimeUnit.NANOSECONDS));
+            return Optional.ofNullable(read(patienceNanos));
         } catch (StatusException e) {
             throw new StatusRuntimeException(e.getStatus(), trailers.get());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
             throw Status.CANCELLED.withCause(e).asRuntimeException();
+        }
+    }
+
+    private @Nullable R read(long patienceNanos)
+            throws StatusException, InterruptedException, TimeoutException {
+        Budget budget = Budget.of(Duration.ofNanos(patienceNanos));
+        while (true) {
+            try {
+                long wait = Math.clamp(budget.leftNanos(), 0, attempt.waitNanos());
+                @Nullable R response = call.read(wait, TimeUnit.NANOSECONDS);
+                attempt.answered();
+                return response;
+            } catch (TimeoutException e) {
+                if (!attempt.endure()) {
+                    close();
+                    throw ABANDONED.asRuntimeException();
+                }
+                if (budget.leftNanos() <= 0) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.proto.Entries;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.lang.System.Logger.Level;
 import java.util.Iterator;
@@ -52,7 +53,6 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
     private final Q asked;
     private volatile ResponseStream<R> incoming;
     private volatile boolean closed;
-    private int server;
     private Iterator<concord.proto.v1.Entry> part = List.<concord.proto.v1.Entry>of().iterator();
     private Progress progress = new Progress(0, ByteString.EMPTY, 0);
     private boolean over;
@@ -63,7 +63,6 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
         this.kind = kind;
         this.asked = asked;
         this.incoming = remote.open(kind.method, asked);
-        this.server = remote.calls().channels().current();
     }
 
     /// Sends the request and waits for the first page.
@@ -104,12 +103,12 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
                 return next.isPresent();
             } catch (StatusRuntimeException e) {
                 check(e);
-                if (!goesOn(Failures.message(e.getStatus()))) {
+                if (!goesOn(e.getStatus())) {
                     throw Failures.of(e.getStatus(), e.getTrailers());
                 }
             } catch (TimeoutException e) {
                 incoming.close();
-                if (!goesOn("no response within " + remote.timeout().toMillis() + " ms")) {
+                if (!goesOn(Status.DEADLINE_EXCEEDED)) {
                     throw ConcordException.Timeout.ofRead(remote.timeout());
                 }
             }
@@ -139,7 +138,7 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
         if (closed) {
             throw new ConcordException.Unavailable("the stream is closed");
         }
-        if (remote.calls().channels().isClosed()) {
+        if (remote.calls().failover().isClosed()) {
             throw Calls.closed();
         }
         if (Thread.currentThread().isInterrupted()) {
@@ -153,14 +152,14 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
     /// Requests the remaining entries from the next server, with a fresh timeout.
     ///
     /// @return false if the server reported no revision to resume at
-    private boolean goesOn(String why) {
+    private boolean goesOn(Status why) {
         if (progress.revision == 0) {
             return false;
         }
         Optional<Q> rest = kind.rest.apply(asked, progress);
         over = rest.isEmpty();
         if (!over) {
-            remote.calls().channels().leave(server);
+            incoming.attempt().failed(why);
             LOG.log(
                     Level.DEBUG,
                     () ->
@@ -169,9 +168,8 @@ final class ResumableEntries<Q, R> extends Spliterators.AbstractSpliterator<Entr
                                     + " entries of revision "
                                     + progress.revision
                                     + ": "
-                                    + why);
+                                    + Failures.message(why));
             incoming = remote.open(kind.method, rest.get());
-            server = remote.calls().channels().current();
             if (closed) { // a concurrent close may have missed this call
                 incoming.close();
             }

@@ -10,18 +10,25 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A TCP proxy that can cut connections.
+/// A TCP proxy that can cut, forget, pause and slow down connections.
 final class Proxy implements AutoCloseable {
 
     private final ServerSocket listener;
     private volatile URI target;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
+    private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicLong asked = new AtomicLong();
     private final AtomicLong answered = new AtomicLong();
     private volatile boolean dropping;
     private volatile boolean refusing;
+    private volatile boolean paused;
+    private volatile long byteNanos;
 
     Proxy(String target) throws IOException {
         this.target = URI.create(target);
@@ -44,6 +51,31 @@ final class Proxy implements AutoCloseable {
         open.clear();
     }
 
+    /// Drops all further bytes of the open connections in silence. New ones work.
+    void forget() {
+        forgotten.addAll(open);
+    }
+
+    /// Holds all bytes back, as if the server were paused.
+    void pause(boolean all) {
+        paused = all;
+    }
+
+    /// Limits each direction of each connection.
+    void throttle(long bytesPerSecond) {
+        byteNanos = TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
+    }
+
+    /// Returns the number of connections so far.
+    int connections() {
+        return accepted.get();
+    }
+
+    /// Returns the number of bytes that clients have sent.
+    long askedBytes() {
+        return asked.get();
+    }
+
     /// Returns the number of bytes that the server has sent.
     long answeredBytes() {
         return answered.get();
@@ -63,6 +95,7 @@ final class Proxy implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket here = listener.accept();
+                accepted.incrementAndGet();
                 if (refusing) {
                     here.close();
                     continue;
@@ -87,12 +120,16 @@ final class Proxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                if (!answers || !dropping) {
+                TimeUnit.NANOSECONDS.sleep(read * byteNanos);
+                while (paused && !from.isClosed()) {
+                    TimeUnit.MILLISECONDS.sleep(10);
+                }
+                if (!(answers && dropping) && !forgotten.contains(from)) {
                     out.write(buffer, 0, read);
                 }
-                answered.addAndGet(answers ? read : 0);
+                (answers ? answered : asked).addAndGet(read);
             }
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             // cut
         } finally {
             end(from);

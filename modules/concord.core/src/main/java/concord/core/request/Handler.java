@@ -23,6 +23,12 @@ public interface Handler {
         return false;
     }
 
+    /// Whether it has reached its store. The first request of a client loads classes and connects,
+    /// which can take seconds.
+    default boolean hasConnected() {
+        return true;
+    }
+
     /// Whether it is closed or its member has stopped, so that no retry can succeed.
     default boolean hasEnded() {
         return false;

@@ -1,0 +1,98 @@
+package concord.client;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
+import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// A connection to one server, and what the client knows about its health.
+///
+/// Its calls are detached from the caller's gRPC [Context]. Otherwise an application's handler
+/// whose own caller has left could not even release its locks.
+final class Connection extends Channel {
+
+    private final ManagedChannel channel;
+    private final int number;
+    private final long openedNanos = System.nanoTime();
+
+    /// When the server has last sent a response, and last passed a health check.
+    private volatile long heardNanos = openedNanos - TimeUnit.DAYS.toNanos(1);
+
+    private volatile long passedNanos = heardNanos;
+
+    /// @param number selects the endpoint and its address; see [Channels]
+    Connection(ManagedChannel channel, int number) {
+        this.channel = channel;
+        this.number = number;
+    }
+
+    int number() {
+        return number;
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - openedNanos);
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+        if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+            channel.resetConnectBackoff(); // Calls does its own backoff
+        }
+        Context detached = Context.current().fork();
+        Context callers = detached.attach();
+        try {
+            return channel.newCall(method, options);
+        } finally {
+            detached.detach(callers);
+        }
+    }
+
+    @Override
+    public String authority() {
+        return channel.authority();
+    }
+
+    void heard() {
+        heardNanos = System.nanoTime();
+    }
+
+    boolean wasHeardWithin(long nanos) {
+        return System.nanoTime() - heardNanos < nanos;
+    }
+
+    void passed() {
+        passedNanos = System.nanoTime();
+    }
+
+    boolean hasPassedWithin(long nanos) {
+        return System.nanoTime() - passedNanos < nanos;
+    }
+
+    /// Takes no further calls, and closes when those in progress have ended.
+    void retire() {
+        channel.shutdown();
+    }
+
+    boolean isRetired() {
+        return channel.isShutdown();
+    }
+
+    boolean isClosed() {
+        return channel.isTerminated();
+    }
+
+    /// Cancels the calls in progress, and waits for the connection to close.
+    void close(Duration timeout) {
+        try {
+            channel.shutdownNow().awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
