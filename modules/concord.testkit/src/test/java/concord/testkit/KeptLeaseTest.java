@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,7 @@ class KeptLeaseTest {
     void aLockIsKeptAlthoughBothCallsOfEachRenewalAreSlow() {
         Duration ttl = Duration.ofSeconds(3);
         AtomicInteger renewals = new AtomicInteger();
+        AtomicBoolean isAcquired = new AtomicBoolean();
         Store slow =
                 proxy((_, called, arguments) -> {
                     Thread.sleep(550);
@@ -86,13 +88,14 @@ class KeptLeaseTest {
                 });
         Store renewing =
                 proxy((_, called, arguments) -> {
-                    if (!called.getName().equals("timeout")) {
+                    if (!called.getName().equals("timeout") || !isAcquired.get()) {
                         return called.invoke(store, arguments);
                     }
                     renewals.incrementAndGet();
                     return slow;
                 });
         try (Lock.Held held = new Lock(renewing, "job", ttl).acquire(Duration.ZERO).orElseThrow()) {
+            isAcquired.set(true);
             Await.until(
                     () -> "the third renewal",
                     Duration.ofSeconds(20),

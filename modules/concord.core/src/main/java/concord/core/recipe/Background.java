@@ -16,7 +16,7 @@ final class Background {
 
     private static final long IDLE_SECONDS = 60;
 
-    /// Grows as needed, so that a store that does not respond delays no task of another.
+    /// Grows as far as the [Lane]s allow.
     private static final Executor WORKERS =
             Executors.newCachedThreadPool(task -> thread("concord-keep", task));
 
@@ -42,10 +42,10 @@ final class Background {
         WORKERS.execute(task);
     }
 
-    /// Runs a task, which may block, after a delay.
+    /// Runs a task, which must not block, after a delay.
     ///
     /// @return the means to cancel it before it starts
     static Future<?> after(long nanos, Runnable task) {
-        return TIMER.schedule(() -> WORKERS.execute(task), nanos, NANOSECONDS);
+        return TIMER.schedule(task, nanos, NANOSECONDS);
     }
 }

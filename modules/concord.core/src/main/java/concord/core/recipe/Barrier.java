@@ -54,9 +54,12 @@ public final class Barrier {
         // One key for all its leases, since the last one may outlive an outage.
         Key own = null;
         do {
-            try (KeptLease lease = KeptLease.grant(store, ttl)) {
+            KeptLease lease = null;
+            try {
+                lease = KeptLease.grant(store, time.lenient(store), ttl);
                 own = own != null ? own : Key.of(prefix + lease.id());
-                store.put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
+                time.lenient(store)
+                        .put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
                 hasArrived = true;
                 if (opens(own, time)) {
                     return true;
@@ -68,6 +71,10 @@ public final class Barrier {
                     throw e;
                 }
                 time.endure(store, e);
+            } finally {
+                if (lease != null) {
+                    lease.close(Patience.LEAVE, () -> {});
+                }
             }
         } while (!time.isOver());
         return false;
@@ -76,23 +83,26 @@ public final class Barrier {
     /// Returns false on timeout, or if this party has lost its key.
     private boolean opens(Key own, Patience time) {
         while (true) {
-            Page page = store.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
+            Store view = time.lenient(store);
+            Page page = view.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
             List<Key> keys =
                     page.entries().stream()
                             .filter(entry -> QueueEntry.belongsTo(prefix, entry))
                             .map(Entry::key)
                             .toList();
-            if (isOpen(keys)) {
+            if (isOpen(view, keys)) {
                 return true;
             }
-            Duration left = Duration.ofNanos(time.leftNanos());
-            if (left.isZero() || !keys.contains(own) || !isChanged(page.revision() + 1, left)) {
+            if (time.isOver() || !keys.contains(own)) {
+                return false;
+            }
+            if (!isChanged(page.revision() + 1, time) && time.isOver()) {
                 return false;
             }
         }
     }
 
-    private boolean isOpen(List<Key> keys) {
+    private boolean isOpen(Store view, List<Key> keys) {
         if (keys.contains(Key.of(opened))) {
             return true;
         }
@@ -100,13 +110,15 @@ public final class Barrier {
             return false;
         }
         // It fails only if another party has opened the barrier.
-        var unused = store.put(Put.of(opened, Value.of(parties)).when(Condition.ABSENT));
+        var unused = view.put(Put.of(opened, Value.of(parties)).when(Condition.ABSENT));
         return true;
     }
 
-    private boolean isChanged(long from, Duration patience) {
-        try (Watcher watcher = store.watch(Watch.prefix(prefix).from(from))) {
-            return watcher.poll(patience).isPresent();
+    /// Waits for a change, but no longer than until the next recheck.
+    private boolean isChanged(long from, Patience time) {
+        try (Watcher watcher = time.strict(store).watch(Watch.prefix(prefix).from(from))) {
+            long nanos = Math.min(time.leftNanos(), Patience.RECHECK.toNanos());
+            return watcher.poll(Duration.ofNanos(nanos)).isPresent();
         } catch (ConcordException.Compacted e) {
             return true; // fell behind the history: list again
         }

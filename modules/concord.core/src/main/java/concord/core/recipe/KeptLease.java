@@ -38,6 +38,10 @@ public final class KeptLease implements AutoCloseable {
 
     private static final long SHORTEST_CALL_NANOS = 1_000_000;
     private static final long FIRST_RETRY_NANOS = 100_000_000;
+    private static final long LONGEST_RETRY_NANOS = 1_000_000_000;
+
+    /// A client does not repeat a revocation by itself, so the first one gets little time.
+    private static final long FIRST_REVOCATION_NANOS = 1_000_000_000;
 
     /// The timeout of the calls that tell a step from a suspend.
     private static final long CONFIRM_NANOS = 2_000_000_000;
@@ -51,6 +55,8 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private final Store store;
+    private final Lane calls;
+    private final Lane checks;
     private final long id;
     private final long ttlNanos;
     private final long periodNanos;
@@ -71,12 +77,14 @@ public final class KeptLease implements AutoCloseable {
     /// @param asked started before its grant was requested
     KeptLease(Store store, long id, Duration ttl, Stopwatch asked) {
         this.store = store;
+        this.calls = Lane.ofLeases(store);
+        this.checks = Lane.ofClocks(store);
         this.id = id;
         this.ttlNanos = Math.min(NANOSECONDS.convert(ttl), LONGEST_NANOS);
         this.periodNanos = ttlNanos / 3;
         this.kept = asked;
-        this.renewal = Background.after(left() / 3, this::renew);
-        this.expiry = Background.after(untilCheck(), this::expire);
+        this.renewal = calls.after(left() / 3, this::renew);
+        this.expiry = checks.after(untilCheck(), this::expire);
         onEnd(() -> {
             renewal.cancel(false);
             expiry.cancel(false);
@@ -87,8 +95,13 @@ public final class KeptLease implements AutoCloseable {
     ///
     /// @param ttl how long the lease survives its last keep-alive
     public static KeptLease grant(Store store, Duration ttl) {
+        return grant(store, store, ttl);
+    }
+
+    /// @param granting the view of the store that grants the lease, with a timeout of its own
+    static KeptLease grant(Store store, Store granting, Duration ttl) {
         Stopwatch asked = Stopwatch.start();
-        Lease lease = store.leases().grant(ttl);
+        Lease lease = granting.leases().grant(ttl);
         return new KeptLease(store, lease.id(), lease.ttl(), asked);
     }
 
@@ -148,7 +161,7 @@ public final class KeptLease implements AutoCloseable {
     /// Gives the lease up as lost, unless it has ended.
     void lose() {
         if (end.complete(End.LOST)) {
-            releaseAfter(0); // the store may still have it
+            releaseAfter(0, Stopwatch.start(), () -> {}); // the store may still have it
         }
     }
 
@@ -157,12 +170,10 @@ public final class KeptLease implements AutoCloseable {
             return;
         }
         Stopwatch asked = Stopwatch.start(kept.wall());
-        long pause =
-                isRenewed(asked, periodNanos)
-                        ? periodNanos - asked.leastNanos() // slow calls are part of the period
-                        : periodNanos / 4; // the lease may outlast the outage
+        // The lease may outlast an outage. Slow calls are part of the pause.
+        long pause = isRenewed(asked, periodNanos) ? periodNanos : periodNanos / 4;
         if (isHeld()) {
-            renewal = Background.after(pause, this::renew);
+            renewal = calls.after(pause - asked.leastNanos(), this::renew);
         }
     }
 
@@ -193,7 +204,7 @@ public final class KeptLease implements AutoCloseable {
 
     private void expire() {
         if (isHeld()) {
-            expiry = Background.after(untilCheck(), this::expire);
+            expiry = checks.after(untilCheck(), this::expire);
         }
     }
 
@@ -209,12 +220,23 @@ public final class KeptLease implements AutoCloseable {
     /// the background until it succeeds or the lease expires.
     @Override
     public void close() {
+        close(Patience.timeoutOf(store), () -> {});
+    }
+
+    /// Like [#close()], but continues in the background after the given time.
+    ///
+    /// @param whenGone runs once the lease is revoked or given up; it must not block
+    void close(Duration timeout, Runnable whenGone) {
         end.complete(End.CLOSED);
+        Patience time = Patience.of(timeout);
         // Interruption is a common reason to release a lease, and must not prevent it.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            if (!isRevoked()) {
-                releaseAfter(FIRST_RETRY_NANOS);
+            if (revoke(Patience.limited(store, FIRST_REVOCATION_NANOS))
+                    || (!time.isOver() && revoke(time.strict(store)))) {
+                whenGone.run();
+            } else {
+                releaseAfter(FIRST_RETRY_NANOS, Stopwatch.start(), whenGone);
             }
         } finally {
             if (wasInterrupted) {
@@ -224,28 +246,29 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Retries with exponential backoff until the lease is revoked or has expired.
-    private void releaseAfter(long pauseNanos) {
+    private void releaseAfter(long pauseNanos, Stopwatch ended, Runnable whenGone) {
+        long next = Math.clamp(2 * pauseNanos, FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS);
         var unused =
-                Background.after(
+                calls.after(
                         pauseNanos,
                         () -> {
-                            if (!isRevoked() && pauseNanos < ttlNanos / 2) {
-                                releaseAfter(Math.max(FIRST_RETRY_NANOS, 2 * pauseNanos));
+                            if (revoke(store) || ended.leastNanos() >= ttlNanos) {
+                                whenGone.run();
+                            } else {
+                                releaseAfter(next, ended, whenGone);
                             }
                         });
     }
 
     /// Revokes the lease.
     ///
-    /// @return false if the store did not confirm that it is gone
-    private boolean isRevoked() {
+    /// @return false if it may still exist, and another attempt may succeed
+    private boolean revoke(Store view) {
         try {
-            store.leases().revoke(id);
+            view.leases().revoke(id);
             return true;
-        } catch (ConcordException.NotFound e) {
-            return true; // it has expired
         } catch (ConcordException e) {
-            return false;
+            return !Patience.mayPass(store, e);
         }
     }
 }

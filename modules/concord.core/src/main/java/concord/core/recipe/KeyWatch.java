@@ -12,14 +12,13 @@ import concord.core.Watch;
 import concord.core.Watcher;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// Ends a holder's lease when its key is gone: deleted, revoked with the lease, or missing from a
 /// restored backup.
 ///
-/// The watch only makes that quick. It can be silent on a member that is cut off, so each renewal
-/// also looks for the key.
+/// The watch only makes that quick. It can be silent, or wait for a thread of its [Lane], so each
+/// renewal also looks for the key.
 final class KeyWatch {
 
     /// Most locks are released sooner than this, and cost no watch.
@@ -27,27 +26,32 @@ final class KeyWatch {
 
     private static final long RETRY_NANOS = SECONDS.toNanos(1);
 
-    /// Each watch takes a thread, and a stream of the connection that the renewals need too.
-    private static final Semaphore WATCHES = new Semaphore(256);
-
     private final Store store;
+    private final Lane lane;
     private final Key key;
     private final KeptLease lease;
+    private final Runnable task = this::run;
+
+    /// A revision that had the key; without one, the key is read.
+    private volatile OptionalLong present;
+
     private volatile @Nullable Watcher current;
 
-    private KeyWatch(Store store, Key key, KeptLease lease) {
+    private KeyWatch(Store store, Key key, long created, KeptLease lease) {
         this.store = store;
+        this.lane = Lane.ofWatches(store);
         this.key = key;
         this.lease = lease;
+        this.present = OptionalLong.of(created);
     }
 
     /// Watches the key for as long as the lease is held.
     ///
     /// @param created the revision that created it
     static void start(Store store, Key key, long created, KeptLease lease) {
-        var watch = new KeyWatch(store, key, lease);
+        var watch = new KeyWatch(store, key, created, lease);
         lease.require(watch::exists);
-        Future<?> first = Background.after(FIRST_NANOS, () -> watch.run(OptionalLong.of(created)));
+        Future<?> first = watch.lane.after(FIRST_NANOS, watch.task);
         lease.onEnd(() -> {
             first.cancel(false);
             watch.stop();
@@ -58,27 +62,25 @@ final class KeyWatch {
         return view.reading(Consistency.STRONG).get(key).isPresent();
     }
 
-    /// @param present a revision that had the key; without one, the key is read
-    private void run(OptionalLong present) {
+    private void run() {
         long pause = RETRY_NANOS;
-        if (lease.isHeld() && WATCHES.tryAcquire()) {
-            try {
-                awaitRemoval(present);
+        try {
+            if (lease.isHeld()) {
+                awaitRemoval();
                 lease.lose();
-            } catch (ConcordException.Compacted e) {
-                pause = FIRST_NANOS; // as after a restore, which the key may have survived
-            } catch (ConcordException e) {
-                // the lease may outlast the outage
-            } finally {
-                WATCHES.release();
             }
+        } catch (ConcordException.Compacted e) {
+            pause = FIRST_NANOS; // as after a restore, which the key may have survived
+        } catch (ConcordException e) {
+            // the lease may outlast the outage
         }
         if (lease.isHeld()) {
-            var unused = Background.after(pause, () -> run(OptionalLong.empty()));
+            present = OptionalLong.empty();
+            var unused = lane.after(pause, task);
         }
     }
 
-    private void awaitRemoval(OptionalLong present) {
+    private void awaitRemoval() {
         Watch removal = Watch.key(key).only(Change.Type.DELETE, Change.Type.EXPIRE);
         try (Watcher watcher =
                 store.watch(
@@ -91,6 +93,7 @@ final class KeyWatch {
     }
 
     private void stop() {
+        lane.withdraw(task);
         Watcher watcher = current;
         if (watcher != null) {
             watcher.close();

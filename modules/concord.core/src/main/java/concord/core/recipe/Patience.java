@@ -20,6 +20,18 @@ record Patience(long deadline) {
 
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(200);
 
+    /// The time that a request gets although the caller has less, so that a free lock can be taken
+    /// without waiting.
+    private static final long GRACE_NANOS = MILLISECONDS.toNanos(1500);
+
+    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(5);
+
+    /// A watch can be silent, so a waiter also reads what it waits for at this interval.
+    static final Duration RECHECK = Duration.ofSeconds(3);
+
+    /// The time that a waiter spends on leaving its queue, before that goes on in the background.
+    static final Duration LEAVE = Duration.ofSeconds(1);
+
     static Patience of(Duration timeout) {
         long nanos = Math.clamp(NANOSECONDS.convert(timeout), 0, LONGEST_NANOS);
         return new Patience(System.nanoTime() + nanos);
@@ -38,18 +50,52 @@ record Patience(long deadline) {
         return Duration.ofNanos(Math.min(leftNanos(), SLICE_NANOS));
     }
 
-    /// Pauses after a failure that may pass, and throws any other. Only Concord's own stores can
-    /// tell an outage from their end.
-    void endure(Store store, ConcordException failure) {
-        boolean mayPass =
-                failure instanceof ConcordException.Unavailable
+    /// Returns a view of a store whose requests end when this time is over.
+    Store strict(Store store) {
+        return limited(store, leftNanos());
+    }
+
+    /// Like [#strict], but gives each request at least the grace period.
+    Store lenient(Store store) {
+        return limited(store, Math.max(leftNanos(), graceNanos(store)));
+    }
+
+    static Patience ofGrace(Store store) {
+        return of(Duration.ofNanos(graceNanos(store)));
+    }
+
+    private static long graceNanos(Store store) {
+        return store instanceof StoreFacade own && !own.handler().hasConnected()
+                ? NANOSECONDS.convert(timeoutOf(store))
+                : GRACE_NANOS;
+    }
+
+    /// Returns a view of a store whose timeout is at most the given one.
+    static Store limited(Store store, long nanos) {
+        return nanos < NANOSECONDS.convert(timeoutOf(store))
+                ? store.timeout(Duration.ofNanos(Math.max(1, nanos)))
+                : store;
+    }
+
+    /// Returns the timeout of a store, or the usual one if it does not tell.
+    static Duration timeoutOf(Store store) {
+        return store instanceof StoreFacade own ? own.context().timeout() : USUAL_TIMEOUT;
+    }
+
+    /// Whether a request that has failed may succeed later.
+    static boolean mayPass(Store store, ConcordException failure) {
+        return (failure instanceof ConcordException.Unavailable
                         || failure instanceof ConcordException.Timeout
-                        || failure instanceof ConcordException.Overloaded;
-        if (!mayPass
-                || isOver()
+                        || failure instanceof ConcordException.Overloaded)
+                && !(store instanceof StoreFacade own && own.handler().hasEnded());
+    }
+
+    /// Pauses after a failure that may pass, and throws any other. Only Concord's own stores can
+    /// tell an outage from their end, so a failure of another is thrown while there is time left.
+    void endure(Store store, ConcordException failure) {
+        if (!mayPass(store, failure)
                 || Thread.currentThread().isInterrupted()
-                || !(store instanceof StoreFacade own)
-                || own.handler().hasEnded()) {
+                || !(store instanceof StoreFacade || isOver())) {
             throw failure;
         }
         pause();

@@ -31,11 +31,19 @@ final class Places {
         this.prefix = prefix;
     }
 
+    /// Lists a queue, and clears it of the keys that have outlived their entries.
     static Places read(Store store, String prefix) {
         Page page = store.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
         Places places = new Places(prefix);
         page.entries().forEach(places::add);
         places.revision = page.revision();
+        for (Entry entry : page.entries()) {
+            if (entry.lease().isEmpty()
+                    && places.arrivals.containsKey(entry.key())
+                    && UnleasedKeys.clear(store, entry)) {
+                places.arrivals.remove(entry.key());
+            }
+        }
         return places;
     }
 

@@ -13,6 +13,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Written;
 import concord.core.facade.StoreFacade;
+import concord.core.request.Context;
 import concord.core.request.LeaseRequest;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -59,7 +60,7 @@ final class QueueEntry implements AutoCloseable {
 
     /// Joins the queue and waits until fewer than `permits` entries precede this one. Leaves the
     /// queue on timeout or failure. Once it has had a place, it waits through outages, and joins
-    /// again if it loses that place.
+    /// again if it loses that place. Its requests end with its time; see [Patience#lenient].
     ///
     /// @param ttl how long the entry survives its last keep-alive
     /// @return the entry, or empty on timeout
@@ -76,12 +77,16 @@ final class QueueEntry implements AutoCloseable {
                 id -> Put.of(prefix + HexFormat.of().toHexDigits(id) + queue.mark, value).lease(id);
         boolean hasWaited = false;
         do {
-            try (Waiters.Seat seat = Waiters.enter(new Subject(store, prefix), patience)) {
+            Optional<Waiters.Seat> taken = Waiters.enter(store, prefix, patience);
+            if (taken.isEmpty()) {
+                break;
+            }
+            try (Waiters.Seat seat = taken.get()) {
                 hasWaited |= seat.hasQueued;
                 QueueEntry queued =
                         store instanceof StoreFacade member && member.handler().grantsWithPut()
-                                ? joinInOneRound(member, queue, ttl, put)
-                                : join(store, queue, ttl, put);
+                                ? joinInOneRound(member, queue, ttl, put, patience)
+                                : join(store, queue, ttl, put, seat, patience);
                 hasWaited = true;
                 if (queued.acquires(store, seat, patience)) {
                     return Optional.of(queued);
@@ -110,7 +115,7 @@ final class QueueEntry implements AutoCloseable {
             return held;
         } finally {
             if (!held) {
-                close();
+                seat.giveUp(lease);
             }
         }
     }
@@ -118,12 +123,16 @@ final class QueueEntry implements AutoCloseable {
     /// Joins through a member in this process. That has applied the put when it returns, so its
     /// reads need no barrier: predecessors only leave, and a stale list can only have too many.
     private static QueueEntry joinInOneRound(
-            StoreFacade member, Queue queue, Duration ttl, LongFunction<Put> ofLease) {
+            StoreFacade member,
+            Queue queue,
+            Duration ttl,
+            LongFunction<Put> ofLease,
+            Patience patience) {
         long id = LEASE_IDS.nextLong(FIRST_LEASE_ID, 2 * FIRST_LEASE_ID);
         Put put = ofLease.apply(id);
         Stopwatch asked = Stopwatch.start();
-        Written written =
-                member.handler().handle(new LeaseRequest.GrantAndPut(ttl, put), member.context());
+        Context options = ((StoreFacade) patience.lenient(member)).context();
+        Written written = member.handler().handle(new LeaseRequest.GrantAndPut(ttl, put), options);
         return new QueueEntry(
                 member.reading(Consistency.EVENTUAL),
                 queue,
@@ -134,13 +143,19 @@ final class QueueEntry implements AutoCloseable {
 
     /// Joins through a client, or while the cluster has members of 0.2.0.
     private static QueueEntry join(
-            Store store, Queue queue, Duration ttl, LongFunction<Put> ofLease) {
-        KeptLease lease = KeptLease.grant(store, ttl);
+            Store store,
+            Queue queue,
+            Duration ttl,
+            LongFunction<Put> ofLease,
+            Waiters.Seat seat,
+            Patience patience) {
+        KeptLease lease = KeptLease.grant(store, patience.lenient(store), ttl);
         try {
             Put put = ofLease.apply(lease.id());
-            return new QueueEntry(store, queue, put.key(), lease, store.put(put).revision());
+            long revision = patience.lenient(store).put(put).revision();
+            return new QueueEntry(store, queue, put.key(), lease, revision);
         } catch (RuntimeException | Error e) {
-            lease.close(); // a put that failed may have taken effect anyway
+            seat.giveUp(lease); // a put that failed may have taken effect anyway
             throw e;
         }
     }

@@ -1,19 +1,24 @@
 package concord.core.recipe;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import concord.core.Change;
 import concord.core.Changes;
 import concord.core.ConcordException;
+import concord.core.Key;
+import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.recipe.Places.Turn;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The threads of this process that wait in one queue. They share a copy of it, and one of them at
@@ -24,6 +29,10 @@ final class Waiters {
     /// Each place needs renewals while it waits, so further threads wait for a seat instead.
     private static final int SEATS = 64;
 
+    /// A thread that waits for a seat beyond its time looks this often whether that is still of
+    /// use.
+    private static final long OVERTIME_NANOS = MILLISECONDS.toNanos(20);
+
     private static final Map<Subject, Waiters> ALL = new HashMap<>();
 
     private final Subject subject;
@@ -31,38 +40,70 @@ final class Waiters {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasRead = lock.newCondition();
 
-    /// Changed under the monitor of [#ALL].
+    /// Those with a seat and those that wait for one. Changed under the monitor of [#ALL].
     private volatile int threads;
+
+    /// Runs while the queue may be free: from the first thread's arrival and from each grant, until
+    /// an entry is blocked or the store has been silent for the grace period.
+    private volatile Patience mayBeFree;
 
     private boolean hasReader;
 
     /// Only the reader changes it, under the lock.
     private Places places;
 
+    /// Whether the copy has lost an entry, and so may be of a store that has lost its data.
+    private volatile boolean isSuspect;
+
     /// The reader's. It delivers each change of the queue after the copy's revision.
     private @Nullable Watcher watcher;
 
-    private Waiters(Subject subject) {
+    /// The reader's: the time until it reads the queue again, whatever its watch says.
+    private Patience recheck = Patience.of(Patience.RECHECK);
+
+    private Waiters(Subject subject, Store store) {
         this.subject = subject;
         this.places = new Places(subject.name());
+        this.mayBeFree = Patience.ofGrace(store);
     }
 
-    /// Takes a seat. A thread that gets none in time may still take a place, and look once.
-    static Seat enter(Subject subject, Patience patience) {
+    /// Takes a seat.
+    ///
+    /// @return empty on timeout
+    static Optional<Seat> enter(Store store, String prefix, Patience patience) {
         Waiters waiters;
         synchronized (ALL) {
-            waiters = ALL.computeIfAbsent(subject, Waiters::new);
+            waiters =
+                    ALL.computeIfAbsent(
+                            Subject.shared(store, prefix), it -> new Waiters(it, store));
             waiters.threads += 1;
         }
         try {
             boolean isFree = waiters.seats.tryAcquire(0, NANOSECONDS);
-            return waiters
-            .new Seat(
-                    isFree || waiters.seats.tryAcquire(patience.leftNanos(), NANOSECONDS), !isFree);
+            if (isFree || waiters.awaitSeat(patience)) {
+                return Optional.of(waiters.new Seat(store, !isFree));
+            }
+            waiters.leave();
+            return Optional.empty();
         } catch (InterruptedException e) {
             waiters.leave();
             throw Patience.interrupted(e);
         }
+    }
+
+    /// The seats may all be taken by threads that are about to acquire, such as readers. A thread
+    /// whose time is over waits for those, since it would have acquired too.
+    private boolean awaitSeat(Patience patience) throws InterruptedException {
+        BooleanSupplier isOfUse = () -> !patience.isOver() || !mayBeFree.isOver();
+        while (isOfUse.getAsBoolean()) {
+            if (seats.tryAcquire(Math.max(patience.leftNanos(), OVERTIME_NANOS), NANOSECONDS)) {
+                if (isOfUse.getAsBoolean()) {
+                    return true;
+                }
+                seats.release();
+            }
+        }
+        return false;
     }
 
     private void leave() {
@@ -71,21 +112,25 @@ final class Waiters {
             if (threads > 0) {
                 return;
             }
-            ALL.remove(subject, this);
+            ALL.remove(subject);
         }
         forget();
     }
 
-    /// One thread's part. It must be taken before that thread joins the queue.
+    /// One thread's part. It is taken before that thread joins the queue, and kept until its entry
+    /// has acquired or is gone.
     final class Seat implements AutoCloseable {
 
-        private final boolean isCounted;
+        private final Store store;
 
         /// Whether the thread has waited behind others of this process.
         final boolean hasQueued;
 
-        private Seat(boolean isCounted, boolean hasQueued) {
-            this.isCounted = isCounted;
+        private boolean wasBlocked;
+        private boolean isGivenUp;
+
+        private Seat(Store store, boolean hasQueued) {
+            this.store = store;
             this.hasQueued = hasQueued;
         }
 
@@ -94,101 +139,137 @@ final class Waiters {
             while (entry.isKept()) {
                 try {
                     Turn turn = step(entry, patience);
-                    if (turn == Turn.LOST) {
-                        synchronized (ALL) { // the copy may be of a store that has lost its data
-                            ALL.remove(subject, Waiters.this);
-                        }
+                    if (turn == Turn.GRANTED) {
+                        mayBeFree = Patience.ofGrace(store);
+                    } else if (turn == Turn.LOST) {
+                        isSuspect = true;
                     }
                     if (turn != Turn.UNKNOWN) {
                         return turn;
                     }
                 } catch (ConcordException e) {
-                    patience.endure(subject.store(), e);
+                    patience.endure(store, e);
+                    if (patience.isOver()) {
+                        return Turn.BLOCKED;
+                    }
                 }
             }
             return Turn.LOST;
         }
 
+        /// Returns the verdict, or else reads or waits for the reader and returns `UNKNOWN`.
+        @SuppressWarnings("WaitNotInLoop") // the caller loops
+        private Turn step(QueueEntry entry, Patience patience) {
+            boolean isOver = patience.isOver();
+            Turn turn;
+            lock.lock();
+            try {
+                turn = noted(isSuspect ? Turn.UNKNOWN : places.turnOf(entry));
+                if (turn == Turn.GRANTED || turn == Turn.LOST) {
+                    return turn;
+                }
+                if (isOver && wasBlocked) {
+                    return Turn.BLOCKED;
+                }
+                if (!isOver && hasReader) {
+                    var unused = hasRead.awaitNanos(patience.slice().toNanos());
+                    return Turn.UNKNOWN;
+                }
+                hasReader |= !isOver;
+            } catch (InterruptedException e) {
+                throw Patience.interrupted(e);
+            } finally {
+                lock.unlock();
+            }
+            if (isOver) {
+                turn = Places.read(patience.lenient(entry.reads()), subject.name()).turnOf(entry);
+                return turn == Turn.UNKNOWN ? Turn.BLOCKED : noted(turn);
+            }
+            try {
+                Store view =
+                        wasBlocked
+                                ? patience.strict(entry.reads())
+                                : patience.lenient(entry.reads());
+                read(view, entry, turn, patience);
+            } catch (ConcordException.Compacted e) {
+                forget();
+            } catch (RuntimeException | Error e) {
+                forget();
+                throw e;
+            } finally {
+                change(() -> {
+                    hasReader = false;
+                    hasRead.signalAll();
+                });
+            }
+            return Turn.UNKNOWN;
+        }
+
+        private Turn noted(Turn turn) {
+            if (turn == Turn.BLOCKED) {
+                wasBlocked = true;
+                mayBeFree = Patience.of(Duration.ZERO);
+            }
+            return turn;
+        }
+
+        /// Leaves the queue. The seat stays taken until the store has confirmed that, so that slow
+        /// revocations cannot pile up places.
+        void giveUp(KeptLease lease) {
+            isGivenUp = true;
+            lease.close(Patience.LEAVE, this::free);
+        }
+
         @Override
         public void close() {
-            if (isCounted) {
-                seats.release();
+            if (!isGivenUp) {
+                free();
             }
+        }
+
+        private void free() {
+            seats.release();
             leave();
         }
     }
 
-    /// Returns the verdict, or else reads or waits for the reader and returns `UNKNOWN`.
-    @SuppressWarnings("WaitNotInLoop") // the caller loops
-    private Turn step(QueueEntry entry, Patience patience) {
-        boolean isOver = patience.isOver();
-        Turn turn;
-        lock.lock();
-        try {
-            turn = places.turnOf(entry);
-            if (turn == Turn.GRANTED || turn == Turn.LOST || (isOver && turn == Turn.BLOCKED)) {
-                return turn;
-            }
-            if (!isOver && hasReader) {
-                var unused = hasRead.awaitNanos(patience.slice().toNanos());
-                return Turn.UNKNOWN;
-            }
-            hasReader |= !isOver;
-        } catch (InterruptedException e) {
-            throw Patience.interrupted(e);
-        } finally {
-            lock.unlock();
-        }
-        if (isOver) {
-            turn = Places.read(entry.reads(), subject.name()).turnOf(entry);
-            return turn == Turn.UNKNOWN ? Turn.BLOCKED : turn;
-        }
-        try {
-            read(entry, turn, patience);
-        } catch (ConcordException.Compacted e) {
+    private void read(Store view, QueueEntry entry, Turn turn, Patience patience) {
+        if (isSuspect || (watcher != null && recheck.isOver())) {
             forget();
-        } catch (RuntimeException | Error e) {
-            forget();
-            throw e;
-        } finally {
-            change(() -> {
-                hasReader = false;
-                hasRead.signalAll();
-            });
-        }
-        return Turn.UNKNOWN;
-    }
-
-    private void read(QueueEntry entry, Turn turn, Patience patience) {
-        if (watcher != null) {
+        } else if (watcher != null) {
             Optional<Changes> next = watcher.poll(patience.slice());
             next.ifPresent(it -> change(() -> places.apply(it)));
         } else if (turn == Turn.UNKNOWN) {
-            Places read = Places.read(entry.reads(), subject.name());
+            Places read = Places.read(view, subject.name());
             change(() -> places = read);
             if (read.revision() < entry.revision()) {
-                follow(entry); // rather than ask a lagging member again and again
+                follow(view); // rather than ask a lagging member again and again
             }
         } else if (threads == 1 && entry.queue().permits() == 1) {
-            awaitPredecessor(entry, patience);
+            awaitPredecessor(view, entry, patience);
         } else {
-            follow(entry);
+            follow(view);
         }
     }
 
-    private void follow(QueueEntry entry) {
-        watcher = entry.reads().watch(Watch.prefix(subject.name()).from(places.revision() + 1));
+    private void follow(Store view) {
+        watcher = view.watch(Watch.prefix(subject.name()).from(places.revision() + 1));
+        recheck = Patience.of(Patience.RECHECK);
     }
 
-    /// A lone waiter watches only one key, so that a release does not wake every process.
-    private void awaitPredecessor(QueueEntry entry, Patience patience) {
+    /// A lone waiter watches and rechecks only one key, so that a release does not wake every
+    /// process.
+    private void awaitPredecessor(Store view, QueueEntry entry, Patience patience) {
+        Key ahead = places.predecessorOf(entry);
         Watch removal =
-                Watch.key(places.predecessorOf(entry))
+                Watch.key(ahead)
                         .only(Change.Type.DELETE, Change.Type.EXPIRE)
                         .from(places.revision() + 1);
-        try (Watcher narrow = entry.reads().watch(removal)) {
+        try (Watcher narrow = view.watch(removal)) {
+            recheck = Patience.of(Patience.RECHECK);
             while (threads == 1 && !patience.isOver() && entry.isKept()) {
-                if (narrow.poll(patience.slice()).isPresent()) {
+                if (narrow.poll(patience.slice()).isPresent()
+                        || (recheck.isOver() && !isLeased(patience.strict(entry.reads()), ahead))) {
                     forget();
                     return;
                 }
@@ -196,9 +277,17 @@ final class Waiters {
         }
     }
 
+    private boolean isLeased(Store view, Key key) {
+        recheck = Patience.of(Patience.RECHECK);
+        return view.get(key).filter(it -> it.lease().isPresent()).isPresent();
+    }
+
     /// Drops the copy, so that the queue is listed again.
     private void forget() {
-        change(() -> places = new Places(subject.name()));
+        change(() -> {
+            places = new Places(subject.name());
+            isSuspect = false;
+        });
         if (watcher != null) {
             watcher.close();
             watcher = null;

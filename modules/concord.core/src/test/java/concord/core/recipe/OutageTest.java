@@ -5,20 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.core.Entry;
-import concord.core.Key;
 import concord.core.Range;
 import concord.core.Store;
-import concord.core.facade.StoreFacade;
-import concord.core.request.Context;
-import concord.core.request.Handler;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.Request;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,36 +29,21 @@ class OutageTest {
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private final Concord concord = Concord.inMemory();
-    private final StoreFacade store = (StoreFacade) concord.store();
+    private final Store store = concord.store();
 
     @AfterEach
     void close() {
         concord.close();
     }
 
-    private record Failing(Handler next, Predicate<Request<?>> fails) implements Handler {
-
-        @Override
-        public <R> R handle(Request<R> request, Context context) {
-            if (fails.test(request)) {
-                throw new ConcordException.Unavailable("there is no leader");
-            }
-            return next.handle(request, context);
-        }
-
-        @Override
-        public <R> CompletableFuture<R> begin(Request.Pipelined<R> request, Context context) {
-            return next.begin(request, context);
-        }
-
-        @Override
-        public Optional<Entry> read(Key key, Context context) {
-            return next.read(key, context);
-        }
-    }
-
     private Store failing(Predicate<Request<?>> fails) {
-        return new StoreFacade(new Failing(store.handler(), fails), store.context());
+        return Intercepted.store(
+                store,
+                (request, _) -> {
+                    if (fails.test(request)) {
+                        throw new ConcordException.Unavailable("there is no leader");
+                    }
+                });
     }
 
     @Test

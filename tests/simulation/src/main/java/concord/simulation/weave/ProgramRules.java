@@ -69,7 +69,7 @@ final class ProgramRules {
                         "concord/core/recipe/Background.WORKERS",
                         "concord/core/recipe/Background.TIMER",
                         "concord/core/recipe/Counter.ADDITIONS",
-                        "concord/core/recipe/KeyWatch.WATCHES",
+                        "concord/core/recipe/Lane.BUSY",
                         "concord/core/recipe/RateLimiter.CALLS",
                         "concord/core/recipe/Waiters.ALL");
         weaver.in(

@@ -1,0 +1,51 @@
+package concord.core.recipe;
+
+import concord.core.Condition;
+import concord.core.Consistency;
+import concord.core.Delete;
+import concord.core.Entry;
+import concord.core.Key;
+import concord.core.Store;
+import concord.core.log.QueuedLogger;
+import java.util.HexFormat;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Deals with a key in a wait queue that no lease will remove. It keeps its place, since it may be
+/// that of a living holder, and since earlier releases count it too.
+final class UnleasedKeys {
+
+    private static final System.Logger LOG = QueuedLogger.named("concord");
+
+    /// The name of a [QueueEntry]'s key: its lease id, and the mark of a reader or writer.
+    private static final Pattern OWN_NAME = Pattern.compile("/([0-9a-f]{16})[rw]?$");
+
+    private static final AtomicReference<Key> LAST_REPORTED = new AtomicReference<>();
+
+    private UnleasedKeys() {}
+
+    /// Deletes the key if a put has taken it from an entry whose lease has since ended. Reports any
+    /// other.
+    ///
+    /// @return whether it was deleted
+    static boolean clear(Store store, Entry unleased) {
+        Key key = unleased.key();
+        Matcher name = OWN_NAME.matcher(key.toString());
+        if (unleased.version() > 1 && name.find()) {
+            long lease = HexFormat.fromHexDigitsToLong(name.group(1));
+            Condition unchanged = Condition.modRevision(unleased.modRevision());
+            return store.reading(Consistency.STRONG).leases().get(lease).isEmpty()
+                    && store.delete(Delete.of(key).when(unchanged)).existed();
+        }
+        if (!key.equals(LAST_REPORTED.getAndSet(key))) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The key '"
+                            + key
+                            + "' has no lease, so it blocks the waiters behind it for as long as it"
+                            + " exists. Delete it, unless it belongs to a holder.");
+        }
+        return false;
+    }
+}
