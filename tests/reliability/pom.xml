@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>
+      <artifactId>concord-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
       <artifactId>concord-testkit</artifactId>
     </dependency>
     <dependency>

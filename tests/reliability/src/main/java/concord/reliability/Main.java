@@ -1,5 +1,6 @@
 package concord.reliability;
 
+import concord.reliability.application.Laps;
 import concord.reliability.check.FinalState;
 import concord.reliability.client.Probe;
 import concord.reliability.client.Targets;
@@ -53,6 +54,14 @@ public final class Main {
             }
             if (plan.autopilot().isPresent()) {
                 new Life(world, plan, plan.autopilot().get(), report).run();
+            } else if (plan.applications().isPresent()) {
+                if (open(world, plan, report)) {
+                    Probe probe = new Probe(world.machines());
+                    Laps.run(
+                            plan.scene(world, probe, report, new SplittableRandom(plan.seed())),
+                            plan.applications().get(),
+                            Duration.ofSeconds(plan.seconds()));
+                }
             } else if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     VisibleIsDurable.check(world, report, new SplittableRandom(plan.seed()));
@@ -78,6 +87,7 @@ public final class Main {
                 new ArrayList<>(
                         plan.autopilot()
                                 .map(Life::settings)
+                                .or(() -> plan.applications().map(_ -> Laps.SETTINGS))
                                 .orElse(
                                         List.of(
                                                 "--limits-operation-timeout=2s",

@@ -1,5 +1,6 @@
 package concord.reliability;
 
+import concord.reliability.application.Outage;
 import concord.reliability.autopilot.Round;
 import concord.reliability.autopilot.Trouble;
 import concord.reliability.client.Probe;
@@ -15,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -34,6 +36,7 @@ import picocli.CommandLine.ParameterException;
 /// @param sabotage the bug to inject
 /// @param serveWithinSeconds the time for every member to serve once all are open
 /// @param autopilot present if instances come and go
+/// @param applications present if applications use the Java client, with the faults for them
 record Plan(
         long seed,
         long seconds,
@@ -44,7 +47,8 @@ record Plan(
         Path directory,
         Sabotage sabotage,
         int serveWithinSeconds,
-        Optional<Autopilot> autopilot) {
+        Optional<Autopilot> autopilot,
+        Optional<List<Outage>> applications) {
 
     /// The options of a run in which instances come and go.
     ///
@@ -74,7 +78,7 @@ record Plan(
         int members = 3;
 
         @Option(names = "--only", split = ",", description = "faults to draw from (default: all)")
-        List<FaultKind> fault = List.of(FaultKind.values());
+        List<String> fault = List.of();
 
         @Option(names = "--image", description = "image to run (default: jlink/target/image)")
         Optional<Path> image = Optional.empty();
@@ -116,16 +120,36 @@ record Plan(
 
         @Option(names = "--election-timeout", description = "with --autopilot (default: 1s)")
         String time = "1s";
+
+        @Option(
+                names = "--applications",
+                description = "applications with the Java client must progress during each fault")
+        boolean applications;
     }
 
     private static final String WORLD = "tests/reliability/target/world";
 
     static String usage() {
         return new CommandLine(new Options()).getUsageMessage()
-                + Arrays.stream(FaultKind.values())
-                        .map(kind -> "  %-14s %s\n".formatted(kind, kind.meaning()))
-                        .collect(Collectors.joining("", "Faults:\n", ""))
+                + describe("Faults", FaultKind.values(), FaultKind::meaning)
+                + describe("Faults with --applications", Outage.values(), Outage::meaning)
                 + "Exit codes: 0 no anomalies, 1 anomalies found, 2 usage or environment error.\n";
+    }
+
+    private static <K> String describe(String title, K[] kinds, Function<K, String> meaning) {
+        return Arrays.stream(kinds)
+                .map(kind -> "  %-14s %s\n".formatted(kind, meaning.apply(kind)))
+                .collect(Collectors.joining("", title + ":\n", ""));
+    }
+
+    /// Returns the faults with these names, or all if there is no name.
+    private static <K> List<K> select(CommandLine line, List<String> names, K[] kinds) {
+        List<String> known = Arrays.stream(kinds).map(String::valueOf).toList();
+        if (!known.containsAll(names)) {
+            throw new ParameterException(line, "--only takes some of " + known + ", not " + names);
+        }
+        return (names.isEmpty() ? known : names)
+                .stream().map(it -> kinds[known.indexOf(it)]).toList();
     }
 
     /// Parses the command line.
@@ -135,7 +159,16 @@ record Plan(
         Options options = new Options();
         CommandLine line = new CommandLine(options).setOverwrittenOptionsAllowed(true);
         line.parseArgs(arguments);
-        Set<FaultKind> faults = EnumSet.copyOf(options.fault);
+        Set<FaultKind> faults = EnumSet.noneOf(FaultKind.class);
+        Optional<List<Outage>> applications = Optional.empty();
+        if (!options.applications) {
+            faults.addAll(select(line, options.fault, FaultKind.values()));
+        } else if (options.autopilot || options.members != 3 || options.bug != Sabotage.NONE) {
+            throw new ParameterException(
+                    line, "--applications takes no --autopilot, --members or --sabotage");
+        } else {
+            applications = Optional.of(select(line, options.fault, Outage.values()));
+        }
         if (options.otherImage.isEmpty()) {
             faults.remove(FaultKind.BUILD);
         }
@@ -167,7 +200,8 @@ record Plan(
                 options.directory.orElse(root.resolve(WORLD)).toAbsolutePath(),
                 options.bug,
                 options.limit,
-                autopilot);
+                autopilot,
+                applications);
     }
 
     /// Returns the context for faults.

@@ -82,37 +82,39 @@ final class Report implements Journal {
         return tally.counts().getOrDefault(calls, 0L);
     }
 
+    private String describe(Plan plan) {
+        if (plan.applications().isPresent()) {
+            return "applications";
+        }
+        String cluster = plan.autopilot().isPresent() ? "autopilot" : plan.members() + " members";
+        return cluster + ", " + periods + " periods";
+    }
+
     /// Prints the summary.
     void printSummary(Plan plan) {
         StringBuilder text = new StringBuilder();
         text.append(
-                "%nseed %d, %s, %d periods, %d s%n"
+                "%nseed %d, %s, %d s%n"
                         .formatted(
                                 plan.seed(),
-                                plan.autopilot().isPresent()
-                                        ? "autopilot"
-                                        : plan.members() + " members",
-                                periods,
+                                describe(plan),
                                 (System.nanoTime() - start) / 1_000_000_000));
-        text.append("calls\n");
-        tally.counts()
-                .forEach((name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
-        text.append("faults\n");
-        faults.forEach((name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
-        text.append("member changes\n");
-        memberChanges.forEach(
-                (name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
+        section(text, "calls", tally.counts());
+        section(text, "faults", faults);
+        section(text, "member changes", memberChanges);
         others.forEach((name, count) -> text.append("%-42s %,9d%n".formatted(name, count)));
         longestMillis.forEach(
                 (name, millis) -> text.append("longest %-34s %,9d ms%n".formatted(name, millis)));
-        text.append(
-                "lock grants %,d, leader terms %,d%n"
-                        .formatted(
-                                count("lock granted") + count("reentrant lock granted"),
-                                count("leader granted")));
-        text.append(
-                "calls checked %,d, states compared %,d%n"
-                        .formatted(checkedCalls, stateComparisons));
+        if (plan.applications().isEmpty()) {
+            text.append(
+                    "lock grants %,d, leader terms %,d%n"
+                            .formatted(
+                                    count("lock granted") + count("reentrant lock granted"),
+                                    count("leader granted")));
+            text.append(
+                    "calls checked %,d, states compared %,d%n"
+                            .formatted(checkedCalls, stateComparisons));
+        }
         List<Long> sorted = recoveries.stream().sorted().toList();
         if (!sorted.isEmpty()) {
             text.append(
@@ -121,5 +123,13 @@ final class Report implements Journal {
         }
         text.append("anomalies %,d%n".formatted(anomalies.size()));
         IO.print(text);
+    }
+
+    private static void section(
+            StringBuilder text, String title, Map<String, ? extends Number> counts) {
+        if (!counts.isEmpty()) {
+            text.append(title).append('\n');
+            counts.forEach((name, count) -> text.append("  %-32s %,9d%n".formatted(name, count)));
+        }
     }
 }

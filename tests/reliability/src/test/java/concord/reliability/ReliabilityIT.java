@@ -2,6 +2,8 @@ package concord.reliability;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.parallel.ResourceAccessMode.READ;
+import static org.junit.jupiter.api.parallel.ResourceLockTarget.CHILDREN;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,11 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Runs three members under faults, and again with a planted bug that must be detected.
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(value = ReliabilityIT.CORES, mode = READ, target = CHILDREN)
 @Tag("system")
 class ReliabilityIT {
+    /// The tests share the processors, except one that judges times.
+    static final String CORES = "cores";
+
     private static final Path ROOT = Path.of(System.getProperty("project.root", ".."));
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -73,6 +80,22 @@ class ReliabilityIT {
         assertTrue(
                 Pattern.compile("etcd (put|delete|bulk|cas|txn) ok").matcher(end.output()).find(),
                 end.output());
+    }
+
+    /// The cut-off comes first, while all applications still use the same member.
+    @Test
+    @Tag("long")
+    @ResourceLock(CORES)
+    void applicationsProgressDuringFaultsOfTheNetwork() throws Exception {
+        End end =
+                run(
+                        ("--applications --only cut-off,forget,goaway --seconds 0 --serve-within "
+                                        + SERVE_WITHIN)
+                                .split(" "));
+        assertEquals(0, end.code(), end.output());
+        assertTrue(end.output().contains("fault cut-off"), end.output());
+        assertTrue(end.output().contains("connections forgotten, of clients"), end.output());
+        assertTrue(end.output().contains("connections ended by a GOAWAY"), end.output());
     }
 
     @Test

@@ -90,7 +90,7 @@ public record Scene(
     }
 
     /// Checks all members, stopping at the first unhealthy one.
-    boolean requireAllHealthy(String when) {
+    public boolean requireAllHealthy(String when) {
         return world.machines().stream().allMatch(machine -> requireHealthy(machine, when));
     }
 

@@ -53,7 +53,6 @@ record Launch(
                         "start",
                         "--cluster-name=reliability",
                         "--data-dir=" + data,
-                        "--http-port=0",
                         "--agent-host=" + Network.address(number),
                         "--agent-port=" + Machine.AGENT_PORT));
         if (dns.isEmpty()) {

@@ -21,6 +21,12 @@ public final class Machine {
     /// The port for etcd clients.
     public static final int ETCD_PORT = 2379;
 
+    /// The default port for HTTP and gRPC.
+    public static final int CLIENT_PORT = 4000;
+
+    /// The port for metrics and the readiness probe, in a run with applications.
+    public static final int METRICS_PORT = 9568;
+
     static final String PAGE = "faults";
 
     private static final String LOG = "raft";

@@ -7,22 +7,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A bridge with one network namespace per member. This process always reaches every member at full
-/// speed; traffic between members can be throttled, or dropped in either direction.
+/// A bridge with one network namespace per member. Traffic between members can be throttled, or
+/// dropped in either direction. This process always reaches their agents.
 ///
 /// Each member has a fixed address for this process and a changeable one for its peers.
 ///
 /// The network lives in this process's own namespace and disappears with it.
 public final class Network {
 
-    static final int RAFT_PORT = 7000;
+    /// The port at which the others reach a member.
+    public static final int RAFT_PORT = 7000;
+
+    /// The address of this process.
+    public static final String HARNESS = "10.76.0.1";
 
     private static final String BRIDGE = "concord0";
 
     /// Without an address of its own, a bridge changes it when machines come and go.
     private static final String BRIDGE_MAC = "02:00:00:00:00:01";
 
-    private static final String HARNESS = "10.76.0.1";
     private static final String MASK = "/8";
     private static final int FIRST_RAFT_HOST = 10;
 
@@ -122,7 +125,7 @@ public final class Network {
         return List.of("nsenter", "--net=/run/netns/" + namespace(member));
     }
 
-    private static String inside(int member, String... command) {
+    static String inside(int member, String... command) {
         List<String> all = new ArrayList<>(enter(member));
         all.addAll(List.of(command));
         return Tools.run(all.toArray(String[]::new));
@@ -140,17 +143,17 @@ public final class Network {
 
     /// Starts or ends dropping all traffic between a member and all others, future ones included.
     void isolate(int member, boolean isCut) {
-        String rule = "iptables -w " + (isCut ? "-A " : "-D ");
-        inside(member, (rule + "INPUT -i eth0 ! -s " + HARNESS + " -j DROP").split(" ", -1));
-        inside(member, (rule + "OUTPUT -o eth0 ! -d " + HARNESS + " -j DROP").split(" ", -1));
+        String action = isCut ? "-A " : "-D ";
+        filter(member, action + "INPUT -i eth0 ! -s " + HARNESS + " -j DROP");
+        filter(member, action + "OUTPUT -o eth0 ! -d " + HARNESS + " -j DROP");
     }
 
     /// Lets so many more bytes from its peers reach a member, and then none until [#release].
     public void holdAfter(int member, int bytes) {
         release(member);
-        String rule = "iptables -w -A INPUT -i eth0 ! -s " + HARNESS;
-        inside(member, (rule + " -m quota --quota " + bytes + " -j ACCEPT").split(" ", -1));
-        inside(member, (rule + " -j DROP").split(" ", -1));
+        String rule = "-A INPUT -i eth0 ! -s " + HARNESS;
+        filter(member, rule + " -m quota --quota " + bytes + " -j ACCEPT");
+        filter(member, rule + " -j DROP");
     }
 
     /// Whether the bytes of [#holdAfter] are used up.
@@ -158,9 +161,18 @@ public final class Network {
         return !inside(member, "iptables", "-w", "-nvxL", "INPUT", "2").strip().startsWith("0 ");
     }
 
-    /// Lets all traffic reach a member.
+    /// Drops all that arrives at a port of a member, until [#release].
+    public void block(int member, int port) {
+        filter(member, "-A INPUT -p tcp --dport " + port + " -j DROP");
+    }
+
+    static void filter(int member, String rule) {
+        inside(member, ("iptables -w " + rule).split(" ", -1));
+    }
+
+    /// Lets all traffic reach and leave a member.
     public void release(int member) {
-        inside(member, "iptables", "-w", "-F", "INPUT");
+        filter(member, "-F");
     }
 
     private static String range(int member) {
@@ -173,8 +185,31 @@ public final class Network {
     /// @param delayMillis the maximum queueing delay; excess packets are dropped, and TCP
     ///   retransmits them
     public void slow(int member, int kilobytesPerSecond, int delayMillis) {
+        throttle(member, kilobytesPerSecond, delayMillis, false);
+    }
+
+    /// Throttles the traffic between this process and the members as [#slow] does: all that it
+    /// sends, and what each member sends to it.
+    ///
+    /// @return the action that ends it
+    public Runnable slowClients(int kilobytesPerSecond, int delayMillis) {
+        Tools.run(
+                "tc qdisc add dev %s root tbf rate %dkbps burst 4k latency %dms"
+                        .formatted(BRIDGE, kilobytesPerSecond, delayMillis)
+                        .split(" ", -1));
+        IntStream.rangeClosed(1, members)
+                .forEach(member -> throttle(member, kilobytesPerSecond, delayMillis, true));
+        return () -> {
+            Tools.run("tc", "qdisc", "del", "dev", BRIDGE, "root");
+            IntStream.rangeClosed(1, members).forEach(this::unthrottle);
+        };
+    }
+
+    /// Class 1 is fast, and class 2 is slow.
+    private static void throttle(
+            int member, int kilobytesPerSecond, int delayMillis, boolean toClients) {
         int queueBytes = kilobytesPerSecond * delayMillis;
-        traffic(member, "qdisc add dev eth0 root handle 1: htb default 2");
+        traffic(member, "qdisc add dev eth0 root handle 1: htb default " + (toClients ? 1 : 2));
         traffic(member, "class add dev eth0 parent 1: classid 1:1 htb rate 10gbit");
         traffic(
                 member,
@@ -182,8 +217,8 @@ public final class Network {
         traffic(member, "qdisc add dev eth0 parent 1:2 bfifo limit " + queueBytes);
         traffic(
                 member,
-                "filter add dev eth0 parent 1: protocol ip u32 match ip dst %s/32 flowid 1:1"
-                        .formatted(HARNESS));
+                "filter add dev eth0 parent 1: protocol ip u32 match ip dst %s/32 flowid 1:%d"
+                        .formatted(HARNESS, toClients ? 2 : 1));
     }
 
     /// Ends [#slow].
