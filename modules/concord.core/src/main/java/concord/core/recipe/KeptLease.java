@@ -43,6 +43,8 @@ public final class KeptLease implements AutoCloseable {
     /// A client does not repeat a revocation by itself, so the first one gets little time.
     private static final long FIRST_REVOCATION_NANOS = 1_000_000_000;
 
+    private static final long REVOCATION_NANOS = 5_000_000_000L;
+
     /// The timeout of the calls that tell a step from a suspend.
     private static final long CONFIRM_NANOS = 2_000_000_000;
 
@@ -55,7 +57,7 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private final Store store;
-    private final Lane calls;
+    private final Lane renewals;
     private final Lane checks;
     private final long id;
     private final long ttlNanos;
@@ -77,13 +79,13 @@ public final class KeptLease implements AutoCloseable {
     /// @param asked started before its grant was requested
     KeptLease(Store store, long id, Duration ttl, Stopwatch asked) {
         this.store = store;
-        this.calls = Lane.ofLeases(store);
+        this.renewals = Lane.ofRenewals(store);
         this.checks = Lane.ofClocks(store);
         this.id = id;
         this.ttlNanos = Math.min(NANOSECONDS.convert(ttl), LONGEST_NANOS);
         this.periodNanos = ttlNanos / 3;
         this.kept = asked;
-        this.renewal = calls.after(left() / 3, this::renew);
+        this.renewal = renewals.after(left() / 3, this::renew);
         this.expiry = checks.after(untilCheck(), this::expire);
         onEnd(() -> {
             renewal.cancel(false);
@@ -173,7 +175,7 @@ public final class KeptLease implements AutoCloseable {
         // The lease may outlast an outage. Slow calls are part of the pause.
         long pause = isRenewed(asked, periodNanos) ? periodNanos : periodNanos / 4;
         if (isHeld()) {
-            renewal = calls.after(pause - asked.leastNanos(), this::renew);
+            renewal = renewals.after(pause - asked.leastNanos(), this::renew);
         }
     }
 
@@ -249,15 +251,17 @@ public final class KeptLease implements AutoCloseable {
     private void releaseAfter(long pauseNanos, Stopwatch ended, Runnable whenGone) {
         long next = Math.clamp(2 * pauseNanos, FIRST_RETRY_NANOS, LONGEST_RETRY_NANOS);
         var unused =
-                calls.after(
-                        pauseNanos,
-                        () -> {
-                            if (revoke(store) || ended.leastNanos() >= ttlNanos) {
-                                whenGone.run();
-                            } else {
-                                releaseAfter(next, ended, whenGone);
-                            }
-                        });
+                Lane.ofRevocations(store)
+                        .after(
+                                pauseNanos,
+                                () -> {
+                                    if (revoke(Patience.limited(store, REVOCATION_NANOS))
+                                            || ended.leastNanos() >= ttlNanos) {
+                                        whenGone.run();
+                                    } else {
+                                        releaseAfter(next, ended, whenGone);
+                                    }
+                                });
     }
 
     /// Revokes the lease.

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// delays the tasks of another.
 record Lane(Subject subject, int threads) {
 
+    /// The pause before another attempt to start a thread.
+    private static final long NO_THREAD_NANOS = 100_000_000;
+
     private static final Map<Lane, Backlog> BUSY = new HashMap<>();
 
     private static final class Backlog {
@@ -20,9 +23,14 @@ record Lane(Subject subject, int threads) {
         int running;
     }
 
-    /// Renews and revokes leases.
-    static Lane ofLeases(Store store) {
-        return new Lane(Subject.shared(store, "leases"), 64);
+    /// Renews leases.
+    static Lane ofRenewals(Store store) {
+        return new Lane(Subject.shared(store, "renewals"), 64);
+    }
+
+    /// Retries the revocations that have failed.
+    static Lane ofRevocations(Store store) {
+        return new Lane(Subject.shared(store, "revocations"), 16);
     }
 
     /// Notices that a lease has run out, while its renewal still waits.
@@ -50,7 +58,7 @@ record Lane(Subject subject, int threads) {
     /// Runs a task, which may block, as soon as a thread is free.
     void run(Runnable task) {
         synchronized (BUSY) {
-            Backlog backlog = BUSY.computeIfAbsent(this, unused -> new Backlog());
+            Backlog backlog = backlog();
             if (backlog.running == threads) {
                 backlog.waiting.add(task);
                 return;
@@ -60,7 +68,8 @@ record Lane(Subject subject, int threads) {
         try {
             Background.now(() -> work(task));
         } catch (OutOfMemoryError noThread) {
-            work(task);
+            vacate();
+            var unused = after(NO_THREAD_NANOS, task);
         }
     }
 
@@ -88,15 +97,26 @@ record Lane(Subject subject, int threads) {
     /// Takes the next task, or else gives up this thread's place.
     private @Nullable Runnable next() {
         synchronized (BUSY) {
-            Backlog backlog = BUSY.computeIfAbsent(this, unused -> new Backlog());
-            if (!backlog.waiting.isEmpty()) {
-                return backlog.waiting.removeFirst();
+            SequencedSet<Runnable> waiting = backlog().waiting;
+            if (!waiting.isEmpty()) {
+                return waiting.removeFirst();
             }
-            backlog.running -= 1;
-            if (backlog.running == 0) {
-                BUSY.remove(this);
-            }
+            vacate();
             return null;
         }
+    }
+
+    private void vacate() {
+        synchronized (BUSY) {
+            Backlog backlog = backlog();
+            backlog.running -= 1;
+            if (backlog.running == 0 && backlog.waiting.isEmpty()) {
+                BUSY.remove(this);
+            }
+        }
+    }
+
+    private Backlog backlog() {
+        return BUSY.computeIfAbsent(this, unused -> new Backlog());
     }
 }

@@ -1,8 +1,5 @@
 package concord.core.recipe;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import concord.core.Change;
 import concord.core.Changes;
 import concord.core.ConcordException;
@@ -11,14 +8,11 @@ import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.recipe.Places.Turn;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The threads of this process that wait in one queue. They share a copy of it, and one of them at
@@ -26,26 +20,15 @@ import org.jspecify.annotations.Nullable;
 /// number.
 final class Waiters {
 
-    /// Each place needs renewals while it waits, so further threads wait for a seat instead.
-    private static final int SEATS = 64;
-
-    /// A thread that waits for a seat beyond its time looks this often whether that is still of
-    /// use.
-    private static final long OVERTIME_NANOS = MILLISECONDS.toNanos(20);
-
     private static final Map<Subject, Waiters> ALL = new HashMap<>();
 
     private final Subject subject;
-    private final Semaphore seats = new Semaphore(SEATS, true);
+    private final Seats seats;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasRead = lock.newCondition();
 
     /// Those with a seat and those that wait for one. Changed under the monitor of [#ALL].
     private volatile int threads;
-
-    /// Runs while the queue may be free: from the first thread's arrival and from each grant, until
-    /// an entry is blocked or the store has been silent for the grace period.
-    private volatile Patience mayBeFree;
 
     private boolean hasReader;
 
@@ -64,7 +47,7 @@ final class Waiters {
     private Waiters(Subject subject, Store store) {
         this.subject = subject;
         this.places = new Places(subject.name());
-        this.mayBeFree = Patience.ofGrace(store);
+        this.seats = new Seats(store);
     }
 
     /// Takes a seat.
@@ -79,8 +62,8 @@ final class Waiters {
             waiters.threads += 1;
         }
         try {
-            boolean isFree = waiters.seats.tryAcquire(0, NANOSECONDS);
-            if (isFree || waiters.awaitSeat(patience)) {
+            boolean isFree = waiters.seats.tryTake();
+            if (isFree || waiters.seats.take(patience)) {
                 return Optional.of(waiters.new Seat(store, !isFree));
             }
             waiters.leave();
@@ -89,21 +72,6 @@ final class Waiters {
             waiters.leave();
             throw Patience.interrupted(e);
         }
-    }
-
-    /// The seats may all be taken by threads that are about to acquire, such as readers. A thread
-    /// whose time is over waits for those, since it would have acquired too.
-    private boolean awaitSeat(Patience patience) throws InterruptedException {
-        BooleanSupplier isOfUse = () -> !patience.isOver() || !mayBeFree.isOver();
-        while (isOfUse.getAsBoolean()) {
-            if (seats.tryAcquire(Math.max(patience.leftNanos(), OVERTIME_NANOS), NANOSECONDS)) {
-                if (isOfUse.getAsBoolean()) {
-                    return true;
-                }
-                seats.release();
-            }
-        }
-        return false;
     }
 
     private void leave() {
@@ -140,7 +108,7 @@ final class Waiters {
                 try {
                     Turn turn = step(entry, patience);
                     if (turn == Turn.GRANTED) {
-                        mayBeFree = Patience.ofGrace(store);
+                        seats.granted();
                     } else if (turn == Turn.LOST) {
                         isSuspect = true;
                     }
@@ -208,7 +176,7 @@ final class Waiters {
         private Turn noted(Turn turn) {
             if (turn == Turn.BLOCKED) {
                 wasBlocked = true;
-                mayBeFree = Patience.of(Duration.ZERO);
+                seats.blocked();
             }
             return turn;
         }
