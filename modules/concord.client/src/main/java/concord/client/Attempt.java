@@ -12,13 +12,17 @@ import java.time.Duration;
 /// its connection by these two rules: a failure leaves it, and silence puts it in doubt.
 final class Attempt {
 
+    /// The status of an attempt that the client itself has given up.
+    static final Status ABANDONED =
+            Status.CANCELLED.withDescription("no response from a server that has shown a fault");
+
     private static final long SHORTEST_STEP_NANOS = MILLISECONDS.toNanos(25);
     private static final long LONGEST_STEP_NANOS = MILLISECONDS.toNanos(250);
 
     /// So that a call can fail over well within its timeout.
     private static final int STEPS_PER_TIMEOUT = 8;
 
-    /// A connection's head start in a contest, and an attempt's on a retired connection.
+    /// A connection's head start in a contest, and an attempt's on a faulty connection.
     private static final int HEAD_START_STEPS = 2;
 
     private static final long LONGEST_QUIET_NANOS = SECONDS.toNanos(3);
@@ -31,7 +35,7 @@ final class Attempt {
 
     private final Failover failover;
     private final Connection connection;
-    private final Traffic traffic = new Traffic();
+    private final Traffic traffic;
     private final long startNanos = System.nanoTime();
     private final long stepNanos;
     private final boolean isRepeatable;
@@ -44,6 +48,7 @@ final class Attempt {
     Attempt(Failover failover, Repeat repeat, Duration timeout, int abandoned) {
         this.failover = failover;
         this.connection = failover.current();
+        this.traffic = new Traffic(connection.uploadBytes());
         this.stepNanos =
                 Math.clamp(
                         NANOSECONDS.convert(timeout) / STEPS_PER_TIMEOUT,
@@ -90,7 +95,7 @@ final class Attempt {
 
     /// Judges the connection while no response arrives.
     ///
-    /// @return false if the call should be repeated on the current connection
+    /// @return false if the call should end as [#ABANDONED], and be repeated
     boolean endure() {
         long silent = traffic.silentNanos() - (traffic.sendingNanos() << doublings);
         long quiet = quietNanos();
@@ -98,8 +103,11 @@ final class Attempt {
         if (silent < quiet) {
             return true;
         }
-        if (connection.isRetired()) {
-            return !isRepeatable || silent < headStart << doublings;
+        boolean mayMove = isRepeatable && silent >= headStart << doublings;
+        if (mayMove
+                && (connection.isWorthRetrying(traffic.silentNanos())
+                        || (isIdle && connection.isRetired()))) {
+            return false;
         }
         if (!connection.hasPassedWithin(quiet)) {
             failover.doubt(connection, headStart);
@@ -107,12 +115,22 @@ final class Attempt {
         return true;
     }
 
+    /// Gives other connections a moment to replace one whose member is not ready.
+    void awaitRivals() throws InterruptedException {
+        for (int i = 0; i < STEPS_PER_TIMEOUT / 2 && !connection.isRetired(); i++) {
+            failover.doubt(connection, 0);
+            NANOSECONDS.sleep(stepNanos);
+        }
+    }
+
     /// Leaves the connection after a transient failure.
     void failed(Status status) {
-        if (status.getCode() != Status.Code.DEADLINE_EXCEEDED
-                || (System.nanoTime() - startNanos >= TELLING_TIMEOUT_NANOS
-                        && connection.age().compareTo(CONNECTING) >= 0)) {
-            failover.leave(connection);
+        boolean isTimeout = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        boolean isTelling =
+                System.nanoTime() - startNanos >= TELLING_TIMEOUT_NANOS
+                        && connection.age().compareTo(CONNECTING) >= 0;
+        if (!ABANDONED.equals(status) && (!isTimeout || isTelling)) {
+            failover.leave(connection, isTimeout);
         }
     }
 }

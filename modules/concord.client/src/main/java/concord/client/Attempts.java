@@ -36,7 +36,8 @@ final class Attempts {
 
     void add(StatusRuntimeException failure, Traffic sent) {
         count++;
-        if (ResponseStream.wasAbandoned(failure)) {
+        boolean wasAbandoned = Attempt.ABANDONED.equals(failure.getStatus());
+        if (wasAbandoned) {
             abandoned++;
         }
         if (ClusterPin.isForeign(failure)) {
@@ -45,7 +46,7 @@ final class Attempts {
             seen |= sent.mayHaveBeenSeen(failure.getStatus());
         }
         last = failure;
-        if (!isLate(failure) && !ResponseStream.wasAbandoned(failure)) {
+        if (!isLate(failure) && !wasAbandoned) {
             telling = failure;
         }
     }

@@ -3,6 +3,7 @@ package concord.client;
 import com.google.protobuf.Empty;
 import concord.core.ConcordException;
 import io.grpc.CallOptions;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -131,15 +132,22 @@ final class Calls {
         }
     }
 
-    /// Shows that a connection works, before a call that cannot be repeated is risked on it.
+    /// Tests a connection before a call that cannot be repeated is risked on it. That call is made
+    /// even if no member is ready, since a full store must still take deletions.
     private static void tryOut(Attempt attempt, long patienceNanos) {
         try {
-            var unused =
-                    ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), patienceNanos);
-        } catch (StatusRuntimeException e) {
-            if (Failures.isPassing(e.getStatus(), e.getTrailers())) {
-                throw e;
+            if (!HealthCheck.isServing(
+                    ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), patienceNanos))) {
+                attempt.awaitRivals();
             }
+        } catch (StatusRuntimeException e) {
+            Metadata answer = e.getTrailers();
+            if (answer == null || answer.keys().isEmpty()) {
+                throw e; // any answer will do, such as a proxy's refusal of the check
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw interrupted(Repeat.READ, e); // nothing was sent
         }
     }
 

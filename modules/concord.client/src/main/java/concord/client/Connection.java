@@ -9,6 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// A connection to one server, and what the client knows about its health.
 ///
@@ -20,10 +21,13 @@ final class Connection extends Channel {
     private final int number;
     private final long openedNanos = System.nanoTime();
 
-    /// When the server has last sent a response, and last passed a health check.
-    private volatile long heardNanos = openedNanos - TimeUnit.DAYS.toNanos(1);
+    /// The bytes of the large requests that have no response yet.
+    private final AtomicLong uploadBytes = new AtomicLong();
 
+    // When the server has last sent a response, passed a health check, and shown a fault.
+    private volatile long heardNanos = openedNanos - TimeUnit.DAYS.toNanos(1);
     private volatile long passedNanos = heardNanos;
+    private volatile long faultNanos = heardNanos;
 
     /// @param number selects the endpoint and its address; see [Channels]
     Connection(ManagedChannel channel, int number) {
@@ -58,6 +62,10 @@ final class Connection extends Channel {
         return channel.authority();
     }
 
+    AtomicLong uploadBytes() {
+        return uploadBytes;
+    }
+
     void heard() {
         heardNanos = System.nanoTime();
     }
@@ -72,6 +80,18 @@ final class Connection extends Channel {
 
     boolean hasPassedWithin(long nanos) {
         return System.nanoTime() - passedNanos < nanos;
+    }
+
+    void faulted() {
+        faultNanos = System.nanoTime();
+    }
+
+    /// Whether it has shown a fault within this time, and a call would now fare better: on its
+    /// successor, or because it has since passed a check. Behind a proxy, that means another
+    /// member.
+    boolean isWorthRetrying(long nanos) {
+        long fault = faultNanos;
+        return System.nanoTime() - fault < nanos && (isRetired() || passedNanos - fault > 0);
     }
 
     /// Takes no further calls, and closes when those in progress have ended.

@@ -56,8 +56,14 @@ final class Failover implements AutoCloseable {
     }
 
     /// Moves on to the next address after a failure, unless another thread already has.
-    void leave(Connection failed) {
+    ///
+    /// @param isTimeout a timeout is a fault only during a contest, so that other slow calls may
+    ///   finish
+    void leave(Connection failed, boolean isTimeout) {
         locked(() -> {
+            if (!isTimeout || (isCurrent(failed) && rivals > 0)) {
+                failed.faulted();
+            }
             if (isCurrent(failed) && mayConnect()) {
                 use(connect(failed.number() + 1));
             }
@@ -93,13 +99,17 @@ final class Failover implements AutoCloseable {
             isChecking = false;
             if (passed) {
                 isInDoubt = false;
+                rivals = 0;
                 silent.passed();
+            } else {
+                silent.faulted();
             }
         }
     }
 
     private void contest(Connection silent, Connection rival, boolean passed) {
         if (passed && isInDoubt && isCurrent(silent)) {
+            silent.faulted();
             use(rival);
         } else {
             rival.retire();

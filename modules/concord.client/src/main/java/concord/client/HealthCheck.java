@@ -30,6 +30,10 @@ final class HealthCheck {
 
     private HealthCheck() {}
 
+    static boolean isServing(Int32Value status) {
+        return status.getValue() == SERVING;
+    }
+
     /// Asks a server without blocking, and reports whether it has passed. A proxy that does not
     /// forward the check passes too, since its answer shows that the connection works.
     static void ask(Channel server, Consumer<Boolean> verdict) {
@@ -43,7 +47,7 @@ final class HealthCheck {
 
                     @Override
                     public void onNext(Int32Value status) {
-                        isServing = status.getValue() == SERVING;
+                        isServing = isServing(status);
                     }
 
                     @Override

@@ -37,6 +37,10 @@ final class RemoteWatcher implements Watcher {
     /// The time for a server's first response when the watch resumes.
     private static final long RESUME_NANOS = Client.DEFAULT_TIMEOUT.toNanos();
 
+    /// The wait for a message that has arrived behind a heartbeat, since gRPC hands it over
+    /// asynchronously. Without it, a rare poll with no time would never get through the heartbeats.
+    private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private static final long LONGEST_SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Failover failover;
@@ -46,6 +50,9 @@ final class RemoteWatcher implements Watcher {
 
     /// Whether the current stream has had its first message.
     private boolean answered;
+
+    /// Whether the last message was a heartbeat.
+    private boolean followsHeartbeat;
 
     /// The longest silence of a healthy stream; 0 if the server sends no heartbeats.
     private long silenceNanos;
@@ -153,7 +160,12 @@ final class RemoteWatcher implements Watcher {
     private @Nullable Changes read(ResponseStream<WatchResponse> from, Budget budget)
             throws TimeoutException {
         try {
-            long patience = Math.min(budget.leftNanos(), silenceLeftNanos(from));
+            long left =
+                    followsHeartbeat
+                            ? Math.max(budget.leftNanos(), BACKLOG_NANOS)
+                            : budget.leftNanos();
+            followsHeartbeat = false;
+            long patience = Math.min(left, silenceLeftNanos(from));
             Optional<WatchResponse> message = from.next(patience);
             if (message.isPresent()) {
                 return receive(from, message.get());
@@ -205,6 +217,7 @@ final class RemoteWatcher implements Watcher {
             from.attempt().idle();
         } else {
             silences = 0;
+            followsHeartbeat = message.getEventsCount() == 0;
         }
         return take(message);
     }

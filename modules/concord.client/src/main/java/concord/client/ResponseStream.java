@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// is consumed, so a slow reader slows the server instead of filling a buffer.
 final class ResponseStream<R> implements AutoCloseable {
 
-    private static final Status ABANDONED =
-            Status.CANCELLED.withDescription("no response, and another connection was opened");
-
     private final Attempt attempt;
     private final BlockingClientCall<?, R> call;
     private final AtomicReference<Metadata> trailers;
@@ -55,11 +52,6 @@ final class ResponseStream<R> implements AutoCloseable {
                 attempt,
                 ClientCalls.blockingV2ServerStreamingCall(noting, method, options, request),
                 trailers);
-    }
-
-    /// Whether a call has failed because the client gave up its silent connection.
-    static boolean wasAbandoned(StatusRuntimeException failure) {
-        return ABANDONED.equals(failure.getStatus());
     }
 
     Attempt attempt() {
@@ -145,7 +137,7 @@ final class ResponseStream<R> implements AutoCloseable {
             } catch (TimeoutException e) {
                 if (!attempt.endure()) {
                     close();
-                    throw ABANDONED.asRuntimeException();
+                    throw Attempt.ABANDONED.asRuntimeException();
                 }
                 if (budget.leftNanos() <= 0) {
                     throw e;

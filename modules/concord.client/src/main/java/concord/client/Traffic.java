@@ -4,6 +4,7 @@ import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Records what one attempt has sent and received.
 final class Traffic extends ClientStreamTracer.Factory {
@@ -11,10 +12,19 @@ final class Traffic extends ClientStreamTracer.Factory {
     /// The time that a byte takes on the slowest supported link, of 2 Mbit/s.
     private static final long BYTE_NANOS = 4_000;
 
+    /// A smaller request is sent in no time, and may move off a connection that others congest.
+    private static final long UPLOAD_BYTES = 16 << 10;
+
+    private final AtomicLong uploadBytes;
     private volatile boolean begun;
     private volatile boolean out;
-    private volatile long sentBytes;
+    private volatile boolean isUpload;
     private volatile long activeNanos = System.nanoTime();
+
+    /// @param uploadBytes the connection's sum of large requests, which share its link
+    Traffic(AtomicLong uploadBytes) {
+        this.uploadBytes = uploadBytes;
+    }
 
     /// Whether a failed attempt may have reached a server. One that reached none had no effect.
     ///
@@ -26,7 +36,7 @@ final class Traffic extends ClientStreamTracer.Factory {
 
     /// Returns the time for which the request may be on its way without any sign of life.
     long sendingNanos() {
-        return sentBytes * BYTE_NANOS;
+        return isUpload ? uploadBytes.get() * BYTE_NANOS : 0;
     }
 
     /// Returns the time since the attempt began or last received something.
@@ -42,6 +52,8 @@ final class Traffic extends ClientStreamTracer.Factory {
     public ClientStreamTracer newClientStreamTracer(
             ClientStreamTracer.StreamInfo info, Metadata headers) {
         return new ClientStreamTracer() {
+            private final AtomicLong counted = new AtomicLong();
+
             @Override
             public void streamCreated(Attributes transport, Metadata sent) {
                 begun = true;
@@ -54,7 +66,18 @@ final class Traffic extends ClientStreamTracer.Factory {
 
             @Override
             public void outboundWireSize(long bytes) {
-                sentBytes = bytes; // a request is one message
+                if (bytes >= UPLOAD_BYTES && counted.compareAndSet(0, bytes)) {
+                    isUpload = true;
+                    uploadBytes.addAndGet(bytes);
+                }
+            }
+
+            @Override
+            public void streamClosed(Status status) {
+                long bytes = counted.getAndSet(-1);
+                if (bytes > 0) {
+                    uploadBytes.addAndGet(-bytes);
+                }
             }
 
             @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.Query;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
@@ -89,6 +90,10 @@ class CutOffTest {
 
             listed.progresses();
             relayed.progresses();
+        }
+        try (Client late = Client.connect(cutOff.address() + "," + healthy.address())) {
+            Store store = late.store().timeout(PATIENCE);
+            assertTrue(store.deleteWhere(Query.all()) > 0, "a call that cannot be repeated");
         }
     }
 

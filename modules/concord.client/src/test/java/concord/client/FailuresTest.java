@@ -2,6 +2,7 @@ package concord.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,6 +51,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -187,6 +189,38 @@ class FailuresTest {
         } finally {
             deaf.shutdownNow();
             other.shutdownNow();
+        }
+    }
+
+    @Test
+    void aSlowCallIsNotRestartedWhenAnotherTimesOut() throws Exception {
+        BlockingQueue<StreamObserver<GetResponse>> asked = new LinkedBlockingQueue<>();
+        Server slow =
+                server(
+                        new KvGrpc.KvImplBase() {
+                            @Override
+                            public void get(
+                                    GetRequest request, StreamObserver<GetResponse> answer) {
+                                asked.add(answer);
+                            }
+
+                            @Override
+                            public void txn(
+                                    TxnRequest request, StreamObserver<TxnResponse> answer) {}
+                        });
+        try (Client client = Client.connect("http://127.0.0.1:" + slow.getPort())) {
+            assertThrows(ConcordException.InvalidRequest.class, client::status); // connects
+            var reading = client.store().timeout(Duration.ofMinutes(1)).async().get("key");
+            StreamObserver<GetResponse> first = asked.take();
+            Store hurried = client.store().timeout(Duration.ofMillis(2200));
+            assertThrows(ConcordException.Timeout.class, () -> hurried.put("key", Value.of(1)));
+
+            assertNull(asked.poll(1500, TimeUnit.MILLISECONDS));
+            first.onNext(GetResponse.newBuilder().setEntry(ENTRY).build());
+            first.onCompleted();
+            assertTrue(reading.join().isPresent());
+        } finally {
+            slow.shutdownNow();
         }
     }
 

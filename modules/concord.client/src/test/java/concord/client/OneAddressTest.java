@@ -119,16 +119,39 @@ class OneAddressTest {
 
     /// Health checks wait behind the data, and a new connection would answer them sooner.
     @Test
-    void aLargeValueCrossesASlowLinkOnce() {
-        byte[] bytes = new byte[600_000];
+    void largeValuesCrossASlowLinkOnce() {
+        byte[] bytes = new byte[200_000];
         new Random(1).nextBytes(bytes);
+        List<String> keys = List.of("large/a", "large/b", "large/c");
         proxy.throttle(300_000);
 
-        store.put("large", Value.raw(bytes));
-        assertEquals(Value.raw(bytes), store.get("large").orElseThrow().value());
+        keys.stream()
+                .map(key ->
+                        CompletableFuture.runAsync(
+                                () -> store.put(key, Value.raw(bytes)), Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
+        assertEquals(keys.size(), store.list(Range.prefix("large/")).entries().size());
 
-        assertTrue(proxy.askedBytes() < 1.2 * bytes.length, proxy.askedBytes() + " bytes");
-        assertTrue(proxy.answeredBytes() < 1.2 * bytes.length, proxy.answeredBytes() + " bytes");
+        double most = 1.2 * keys.size() * bytes.length;
+        assertTrue(proxy.askedBytes() < most, proxy.askedBytes() + " bytes");
+        assertTrue(proxy.answeredBytes() < most, proxy.answeredBytes() + " bytes");
+    }
+
+    @Test
+    @Tag("long")
+    void aReaderThatSeldomPollsWithoutWaitingGetsThroughTheHeartbeats() throws Exception {
+        try (Watcher watcher = store.watch(Watch.key("key"))) {
+            Thread.sleep(Duration.ofSeconds(9));
+            concord.store().put("key", Value.of(1));
+            int polls = 0;
+            do {
+                Thread.sleep(200);
+                polls++;
+            } while (watcher.poll(Duration.ZERO).isEmpty());
+
+            assertTrue(polls < 5, polls + " polls for four heartbeats and a change");
+        }
     }
 
     @Test
