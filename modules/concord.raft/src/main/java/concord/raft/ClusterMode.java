@@ -133,6 +133,7 @@ final class ClusterMode implements RaftMode {
 
         Addresses addresses = new Addresses();
         links.whenBroken(rounds::stir);
+        links.tolerate(settings.get(ClusterSettings.ELECTION_TIMEOUT).multipliedBy(2));
         receiver =
                 new AppendReceiver(
                         parts.identity::index, this::contradicted, links.loop(), parts::stir);

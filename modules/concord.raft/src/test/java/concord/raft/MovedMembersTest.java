@@ -195,7 +195,7 @@ class MovedMembersTest {
                                     "cluster.members",
                                     members));
             assertThrows(TimeoutException.class, () -> moved.opening().get(8, TimeUnit.SECONDS));
-            try (var _ = new PortForward(advertised, listened);
+            try (var _ = new Relay(advertised, listened);
                     moved) {
                 Store local = moved.member().store().reading(Consistency.EVENTUAL);
                 assertTrue(local.get("missed").isPresent(), "it opens once it has caught up");

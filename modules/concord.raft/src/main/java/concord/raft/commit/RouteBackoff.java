@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 /// The stall timeout and reconnect delay for the route to the leader.
 ///
 /// The timeout runs from the last applied batch or from connecting, so a slow connection survives
-/// as long as it makes progress. Each timeout doubles the next one, so that a large batch
-/// eventually gets through instead of being resent forever.
+/// as long as it makes progress. Each timeout doubles the next one, so that a leader whose majority
+/// is slow is not flooded with copies.
 ///
 /// Not thread-safe.
 final class RouteBackoff {
@@ -31,7 +31,7 @@ final class RouteBackoff {
     /// Checks the connection for a stall.
     ///
     /// @param applied the number of batches applied since the member started
-    /// @param isWaiting whether batches are in flight
+    /// @param isWaiting whether a batch in flight should be applied soon
     /// @return whether the connection should be replaced
     boolean isStalled(long nanoTime, long applied, boolean isWaiting) {
         if (applied != progress) {

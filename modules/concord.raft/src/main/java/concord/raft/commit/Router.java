@@ -84,20 +84,23 @@ public final class Router implements AutoCloseable {
     public void watch() {
         schedule(
                 () -> {
-                    Endpoint leader = to;
-                    boolean isStalled =
-                            backoff.isStalled(
-                                    System.nanoTime(), committer.progress(), committer.isWaiting());
-                    if (route != null && isStalled) {
+                    if (backoff.isStalled(
+                            System.nanoTime(), committer.progress(), expectsReply())) {
                         disconnect();
                         backoff.timedOut();
-                        if (leader != null) {
-                            links.bulk(leader).renew();
-                        }
                     }
                     connect();
                 },
                 0);
+    }
+
+    /// A batch is not late while data is on its way to the leader or back, and never in this
+    /// member's own log. To resend it would only add a copy to a link that is slow.
+    private boolean expectsReply() {
+        return to != null
+                && committer.isWaiting()
+                && !links.bulk(to).isCarrying()
+                && !links.isReceiving();
     }
 
     private void schedule(Runnable task, long millis) {

@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The one view of the other members' health: what they answer to probes and, on the leader, how
 /// far they are behind.
@@ -160,8 +159,7 @@ public final class MemberHealth {
     }
 
     /// Probes every member for its handshake, which shows that it is alive and reports its
-    /// capabilities. A member that returns after a partition gets a new connection, because TCP
-    /// retransmits on the old one at ever longer intervals.
+    /// capabilities.
     private void probeMembers(long now) {
         if (now - lastProbe < PROBE_INTERVAL_NANOS) {
             return;
@@ -278,10 +276,7 @@ public final class MemberHealth {
     private void heard(Peer peer) {
         answers.put(
                 peer.id(), new Answer(context.links().session(peer.address()), System.nanoTime()));
-        @Nullable Misses ended = silent.remove(peer.id());
-        if (ended != null && ended.isPartition()) {
-            context.links().bulk(peer.address()).renew();
-        }
+        silent.remove(peer.id());
     }
 
     /// The reason a member is unreachable, if it has missed several probes.

@@ -51,6 +51,7 @@ final class Appender extends LogAppenderBase {
     private final FrameTransport.Parts parts;
     private final Links links;
     private final NetworkLoop loop;
+    private final SnapshotSender snapshots;
 
     private final BlockingQueue<Runnable> slowWork = new LinkedBlockingQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
@@ -87,7 +88,6 @@ final class Appender extends LogAppenderBase {
 
     private boolean isCatchingUp;
     private boolean hasWarned;
-    private long heardNanos = System.nanoTime();
 
     /// When entries were last sent.
     private long sentNanos = System.nanoTime();
@@ -104,6 +104,7 @@ final class Appender extends LogAppenderBase {
         this.parts = parts;
         this.links = parts.links();
         this.loop = links.loop();
+        this.snapshots = new SnapshotSender(this, links);
 
         this.begunAt = server.getRaftLog().getNextIndex();
         this.term = server.getInfo().getCurrentTerm();
@@ -264,7 +265,7 @@ final class Appender extends LogAppenderBase {
                 Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next, last);
                 then = () -> sendUnlessRewound(excerpt);
             } else {
-                SnapshotSender.send(this, snapshot, links, to, parts.opening(getFollowerId()));
+                snapshots.send(snapshot, to, parts.opening(getFollowerId()));
                 then = () -> installed(snapshot);
             }
         } catch (InterruptedException e) {
@@ -368,13 +369,13 @@ final class Appender extends LogAppenderBase {
         }
     }
 
-    /// Sends heartbeats and replaces stuck connections. Schedules itself.
+    /// Sends heartbeats and resends what is lost. Schedules itself.
     private void keepTime() {
         if (!isRunning()) {
             return;
         }
         try {
-            checkConnections(System.nanoTime());
+            checkEntries();
             reportSilence();
             if (getHeartbeatWaitTimeMs() <= 0) {
                 sendHeartbeat();
@@ -386,22 +387,13 @@ final class Appender extends LogAppenderBase {
         loop.schedule(this::keepTime, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /// A connection that loses all messages looks healthy until TCP gives up, minutes later.
-    private void checkConnections(long now) {
+    private void checkEntries() {
         Endpoint to = address();
         if (!parts.addresses().of(getFollowerId().toString()).orElse(to).equals(to)) {
             disconnect();
             resend("it has moved");
-        } else if (inFlight.isOverdue(now)) {
-            links.bulk(to).renew();
+        } else if (inFlight.isOverdue(System.nanoTime(), links.bulk(to).isCarrying())) {
             resend("entries were not acknowledged");
-        }
-        long patience =
-                TimeUnit.MILLISECONDS.toNanos(2L * getServer().properties().maxRpcTimeoutMs());
-        if (!isCatchingUp && now - heardNanos > patience + inFlight.transferNanos()) {
-            heardNanos = now;
-            closeHeartbeats();
-            links.control(to).renew();
         }
     }
 
@@ -456,7 +448,6 @@ final class Appender extends LogAppenderBase {
     private void take(AppendReply reply) {
         FollowerInfo follower = getFollower();
         follower.updateLastRpcResponseTime();
-        heardNanos = System.nanoTime();
         isAnswering = true;
         isProbing = false;
         isActive |= reply.call() > lastPassiveCall;
@@ -469,7 +460,7 @@ final class Appender extends LogAppenderBase {
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.match(), reply.commit());
                 if (follower.updateMatchIndex(match) && !isLearner()) {
-                    notices.entriesAcknowledged(heardNanos);
+                    notices.entriesAcknowledged(System.nanoTime());
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (!isActive && match >= begunAt) {
@@ -530,16 +521,12 @@ final class Appender extends LogAppenderBase {
         }
     }
 
-    private void closeHeartbeats() {
+    private void disconnect() {
+        closeEntries();
         if (heartbeats != null) {
             heartbeats.close();
             heartbeats = null;
         }
-    }
-
-    private void disconnect() {
-        closeEntries();
-        closeHeartbeats();
         address = null;
     }
 

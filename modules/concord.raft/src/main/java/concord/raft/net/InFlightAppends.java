@@ -17,10 +17,10 @@ final class InFlightAppends {
     /// Entries that arrive beyond this many requests share the next one, and its fsync.
     static final int WINDOW_REQUESTS = 2;
 
-    /// The slowest supported link, in bytes per second: 2 Mbit/s.
-    private static final long SLOWEST_LINK = 256 << 10;
+    /// The bytes per second that a follower writes at least.
+    private static final long SLOWEST_DISK = 256 << 10;
 
-    /// The time allowed for a follower's reply, on top of the transfer time.
+    /// The time allowed for a follower's reply, on top of the time to write the entries.
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private record Sent(long first, long last, long bytes) {}
@@ -62,13 +62,14 @@ final class InFlightAppends {
         return bytes >= WINDOW_BYTES || sent.size() >= WINDOW_REQUESTS;
     }
 
-    /// The time that the slowest link needs for the entries.
-    long transferNanos() {
-        return TimeUnit.SECONDS.toNanos(bytes) / SLOWEST_LINK;
-    }
-
-    /// Whether even the slowest link would have delivered the entries by now, so they must be lost.
-    boolean isOverdue(long nanoTime) {
-        return !sent.isEmpty() && nanoTime - newest > ANSWER_NANOS + transferNanos();
+    /// Whether the entries have arrived so long ago that their acknowledgement must be lost.
+    ///
+    /// @param isOnItsWay whether the connection still carries them
+    boolean isOverdue(long nanoTime, boolean isOnItsWay) {
+        if (isOnItsWay) {
+            newest = nanoTime;
+        }
+        long writing = TimeUnit.SECONDS.toNanos(bytes) / SLOWEST_DISK;
+        return !sent.isEmpty() && nanoTime - newest > ANSWER_NANOS + writing;
     }
 }

@@ -76,21 +76,21 @@ final class MemberRpc implements RaftServerRpc {
             throws IOException {
         RaftPeerId member = RaftPeerId.valueOf(head.getReplyId());
         Endpoint to = parts.addresses().require(member.toString());
-        Connection connection = parts.links().control(to);
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         Connection.Stream call =
-                connection.open(
-                        stream,
-                        parts.opening(member),
-                        reply::complete,
-                        reply::completeExceptionally);
+                parts.links()
+                        .control(to)
+                        .open(
+                                stream,
+                                parts.opening(member),
+                                reply::complete,
+                                reply::completeExceptionally);
         try {
             call.send(request);
             return reply.get(CALL_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause());
         } catch (TimeoutException e) {
-            connection.renew();
             throw new IOException(to + ": no answer within " + CALL_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -1,55 +1,69 @@
 package concord.raft.net;
 
+import concord.core.log.QueuedLogger;
 import concord.raft.disk.StoredMembership;
 import concord.raft.peer.Connection;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
+import concord.raft.peer.PeerService;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.Request;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/// Sends a snapshot to a follower, with at most two chunks in memory.
+/// Sends snapshots to one follower, on its appender's thread, with at most two chunks in memory.
 final class SnapshotSender {
 
     /// The follower syncs the whole file before its last reply: about a minute for 10 GB.
-    private static final Duration REPLY_LIMIT = Duration.ofMinutes(2);
+    private static final int REPLY_SECONDS = 120;
+
+    private static final long WARN_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     private final Appender leader;
     private final Links links;
-    private final Endpoint to;
+    private long quietUntilNanos = System.nanoTime();
 
-    /// Replies, and at last the failure of the stream.
-    private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-
-    private SnapshotSender(Appender leader, Links links, Endpoint to) {
+    SnapshotSender(Appender leader, Links links) {
         this.leader = leader;
         this.links = links;
-        this.to = to;
     }
 
     /// Returns when the follower has this snapshot, or a state that is at least as new.
-    static void send(
-            Appender leader, SnapshotInfo snapshot, Links links, Endpoint to, Request opening)
+    void send(SnapshotInfo snapshot, Endpoint to, Request opening)
             throws IOException, InterruptedException {
-        new SnapshotSender(leader, links, to).send(snapshot, opening);
+        try {
+            transfer(snapshot, links.bulk(to), opening);
+        } catch (IOException | RuntimeException e) {
+            if (leader.isRunning() && System.nanoTime() - quietUntilNanos >= 0) {
+                quietUntilNanos = System.nanoTime() + WARN_AGAIN_NANOS;
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Sending a snapshot to member {0} failed, and begins again when that member answers: {1}",
+                        leader.getFollowerId(),
+                        PeerService.reason(e));
+            }
+            throw e;
+        }
     }
 
-    private void send(SnapshotInfo snapshot, Request opening)
+    private void transfer(SnapshotInfo snapshot, Connection connection, Request opening)
             throws IOException, InterruptedException {
         // It is committed, and no older than the snapshot. Ratis would send the newest one.
         LogEntryProto configuration =
                 StoredMembership.entry(
                         leader.getServer().getRaftStorage().getStorageDir().getRoot().toPath());
+        // Replies, and at last the failure of the stream.
+        BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         Connection.Stream stream =
-                links.bulk(to).open(PeerCall.SNAPSHOT, opening, received::add, received::add);
+                connection.open(PeerCall.SNAPSHOT, opening, received::add, received::add);
         try {
             boolean isFirst = true;
             for (InstallSnapshotRequestProto chunk :
@@ -60,26 +74,32 @@ final class SnapshotSender {
                                 .setLastRaftConfigurationLogEntryProto(configuration)
                                 .build()
                                 .toByteArray());
-                if (!isFirst && !wantsMore()) {
+                if (!isFirst && !wantsMore(await(received, connection))) {
                     return;
                 }
                 isFirst = false;
             }
-            wantsMore();
+            wantsMore(await(received, connection));
         } finally {
             stream.close();
         }
     }
 
-    /// Waits for the next reply.
-    private boolean wantsMore() throws IOException, InterruptedException {
-        Object next = links.awaitBulk(to, received, REPLY_LIMIT);
-        if (!(next instanceof byte[] message)) {
-            if (next == null) {
-                links.bulk(to).renew();
+    /// Waits for the next reply. The time that the chunks need on the link does not count.
+    private static byte[] await(BlockingQueue<Object> received, Connection connection)
+            throws IOException, InterruptedException {
+        for (int seconds = 0; seconds < REPLY_SECONDS; seconds += connection.isCarrying() ? 0 : 1) {
+            Object next = received.poll(1, TimeUnit.SECONDS);
+            if (next instanceof byte[] message) {
+                return message;
+            } else if (next instanceof Throwable failure) {
+                throw new IOException(failure.getMessage());
             }
-            throw new IOException("the snapshot was not acknowledged: " + next);
         }
+        throw new IOException("it has not stored a chunk within " + REPLY_SECONDS + " s");
+    }
+
+    private boolean wantsMore(byte[] message) throws IOException {
         leader.getFollower().updateLastRpcResponseTime();
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(message);
         return switch (reply.getResult()) {

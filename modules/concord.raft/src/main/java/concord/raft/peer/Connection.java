@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A connection to another member. It opens on first use and can be replaced when it seems stuck:
-/// after a partition TCP retransmits at growing intervals, up to minutes, and the cluster must
-/// recover as soon as the network does.
+/// A connection to another member. It opens on first use, and again after it has ended. It ends
+/// when its [Probes] show that it is dead, and for no caller's timeout. TCP itself would need
+/// minutes to notice a firewall that has forgotten it, or the end of a partition.
 public final class Connection {
 
     /// This member's side of a stream.
@@ -82,11 +82,18 @@ public final class Connection {
         return now != null && now.isAnswering() ? opened.get() : 0;
     }
 
-    /// Fails all calls and reconnects for the next one, unless the connection is merely slow.
-    public void renew() {
+    /// Whether bytes have been on their way for a while. A timeout for their reply must not run
+    /// meanwhile: they arrive, or the connection ends.
+    public boolean isCarrying() {
         OutgoingCalls now = current;
-        if (now != null) {
-            now.closeIfSilent();
+        return now != null && now.isCarrying();
+    }
+
+    /// See [OutgoingCalls#tick].
+    void tick(long patienceSeconds) {
+        OutgoingCalls now = current;
+        if (now != null && now.isOpen()) {
+            now.tick(patienceSeconds);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,10 @@ final class IncomingCalls implements FrameLink.Receiver {
     /// What a waiting message costs beside its bytes.
     private static final int MESSAGE_OVERHEAD_BYTES = 64;
 
+    private static final long RECEIPT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final FrameLink link;
+    private final Links links;
     private final NetworkLoop loop;
     private final PeerService service;
     private final AtomicInteger questions = new AtomicInteger();
@@ -36,10 +40,12 @@ final class IncomingCalls implements FrameLink.Receiver {
     // Confined to the loop.
     private final Map<Integer, Stream> streams = new HashMap<>();
     private long waitingBytes;
+    private long receiptNanos = System.nanoTime();
 
-    IncomingCalls(FrameLink link, NetworkLoop loop, PeerService service) {
+    IncomingCalls(FrameLink link, Links links, PeerService service) {
         this.link = link;
-        this.loop = loop;
+        this.links = links;
+        this.loop = links.loop();
         this.service = service;
     }
 
@@ -56,6 +62,17 @@ final class IncomingCalls implements FrameLink.Receiver {
             stream.cancel();
         } else {
             throw new IOException("call " + frame.call() + " is open already");
+        }
+    }
+
+    /// Sends a receipt, since the caller's [Probes] wait behind that frame. It ends no call.
+    @Override
+    public void receivedPart() {
+        long now = System.nanoTime();
+        if (now - receiptNanos >= RECEIPT_NANOS) {
+            receiptNanos = now;
+            links.partNanos = now;
+            link.send(Frame.end(Frame.NO_CALL, ""));
         }
     }
 

@@ -14,10 +14,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// This member's connections to the others: two to each, so that heartbeats, votes and reads do not
 /// queue behind a large entry or a snapshot.
 public final class Links implements AutoCloseable {
+
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /// @param questions the open questions of the kinds that also go to non-members
     private record Link(Connection control, Connection bulk, AtomicInteger questions) {
@@ -52,10 +54,15 @@ public final class Links implements AutoCloseable {
 
     final String node;
     final Sockets sockets;
+    volatile Runnable broken = () -> {};
+
+    /// When a part of a frame last arrived at this member's port.
+    volatile long partNanos = System.nanoTime() - SECOND_NANOS;
 
     private final Supplier<String> cluster;
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
-    private volatile Runnable broken = () -> {};
+    private final AtomicBoolean isTicking = new AtomicBoolean();
+    private volatile long patienceSeconds = 1;
     private volatile boolean closed;
     private @Nullable GrpcBridge bridge;
 
@@ -79,6 +86,16 @@ public final class Links implements AutoCloseable {
         broken = action;
     }
 
+    /// Lets a connection be silent for so long, rounded up to seconds. The default is one second.
+    public void tolerate(Duration silence) {
+        patienceSeconds = Math.ceilDiv(silence.toNanos(), SECOND_NANOS);
+    }
+
+    /// Whether a large frame from another member is arriving.
+    public boolean isReceiving() {
+        return System.nanoTime() - partNanos < SECOND_NANOS;
+    }
+
     /// For members of 0.3.0.
     synchronized GrpcBridge bridge() {
         if (bridge == null) {
@@ -95,23 +112,6 @@ public final class Links implements AutoCloseable {
     /// The connection for entries and snapshots.
     public Connection bulk(Endpoint to) {
         return link(to).bulk;
-    }
-
-    /// Waits long for a reply on the [#bulk] connection, and sends a request each second meanwhile.
-    /// A machine that has lost power resets its old connections only when data arrives. A
-    /// connection that leaves such a request unanswered for a quarter of the limit is replaced.
-    ///
-    /// @return null at the limit
-    public <T> @Nullable T awaitBulk(Endpoint from, BlockingQueue<T> replies, Duration limit)
-            throws InterruptedException {
-        for (long seconds = limit.toSeconds(); seconds > 0; seconds--) {
-            T reply = replies.poll(1, TimeUnit.SECONDS);
-            if (reply != null) {
-                return reply;
-            }
-            var unused = bulk(from).ask(PeerCall.TERM, request(new byte[0]), limit.dividedBy(4));
-        }
-        return null;
     }
 
     /// Asks another member a question.
@@ -195,7 +195,7 @@ public final class Links implements AutoCloseable {
         };
     }
 
-    private Request request(byte[] content) {
+    Request request(byte[] content) {
         return new Request(node, cluster.get(), content);
     }
 
@@ -218,10 +218,19 @@ public final class Links implements AutoCloseable {
     }
 
     private OutgoingCalls connect(Endpoint to) {
-        // Opening takes several round trips. To begin a handshake again also costs both sides CPU
-        // time, which a starved member lacks.
-        Duration opening = Duration.ofSeconds(sockets.tls() == null ? 2 : 5);
-        return new OutgoingCalls(to, loop(), it -> Dial.start(this, to, it), opening, broken);
+        if (isTicking.compareAndSet(false, true)) {
+            loop().schedule(this::tick, SECOND_NANOS);
+        }
+        return new OutgoingCalls(this, to);
+    }
+
+    /// One timer probes all connections, so an idle member wakes once.
+    private void tick() {
+        loop().schedule(this::tick, SECOND_NANOS);
+        for (Link link : links.values()) {
+            link.control.tick(patienceSeconds);
+            link.bulk.tick(patienceSeconds);
+        }
     }
 
     /// Closes the connections to all other addresses. They open again when they are used. Those

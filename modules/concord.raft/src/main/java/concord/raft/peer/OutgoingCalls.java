@@ -10,32 +10,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The calls that this member makes on one TCP connection. They all fail when it ends.
 final class OutgoingCalls implements FrameLink.Receiver {
 
-    /// A connection is given up only after this long without a message.
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /// A snapshot that is given up begins again, so it outlasts a short outage.
+    private static final long SNAPSHOT_PATIENCE_SECONDS = 10;
 
     private sealed interface Call {}
 
     private record Question(Duration limit, long deadline, CompletableFuture<byte[]> answer)
             implements Call {}
 
-    private record Stream(Consumer<byte[]> received, Consumer<Throwable> ended) implements Call {}
+    private record Stream(PeerCall kind, Consumer<byte[]> received, Consumer<Throwable> ended)
+            implements Call {}
+
+    private record Probe() implements Call {}
 
     private final Endpoint to;
     private final NetworkLoop loop;
-    private final Runnable broken;
+    private final Links links;
+    private final Probes probes;
+    private final Runnable probe = this::probe;
     private final FrameLink link;
     private final Map<Integer, Call> open = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
-    private volatile long heardNanos;
     private volatile boolean isAnswering;
     private volatile @Nullable String end;
 
@@ -44,20 +46,14 @@ final class OutgoingCalls implements FrameLink.Receiver {
 
     private volatile long timerDeadline;
 
-    /// @param dial connects
-    /// @param opening the extra time that the connection has before it can be given up
-    /// @param broken called if it ends after it has worked
-    OutgoingCalls(
-            Endpoint to,
-            NetworkLoop loop,
-            Function<FrameLink.Receiver, FrameLink> dial,
-            Duration opening,
-            Runnable broken) {
+    OutgoingCalls(Links links, Endpoint to) {
+        this.links = links;
         this.to = to;
-        this.loop = loop;
-        this.broken = broken;
-        this.heardNanos = System.nanoTime() + opening.toNanos();
-        this.link = dial.apply(this);
+        this.loop = links.loop();
+        // Opening takes several round trips. To begin a handshake again also costs both sides CPU
+        // time, which a starved member lacks.
+        this.probes = new Probes(Duration.ofSeconds(links.sockets.tls() == null ? 2 : 5));
+        this.link = Dial.start(links, to, this);
     }
 
     CompletableFuture<byte[]> ask(PeerCall kind, Request request, Duration limit) {
@@ -72,12 +68,13 @@ final class OutgoingCalls implements FrameLink.Receiver {
 
     Connection.Stream open(
             PeerCall kind, Request request, Consumer<byte[]> received, Consumer<Throwable> ended) {
-        Stream stream = new Stream(received, ended);
+        Stream stream = new Stream(kind, received, ended);
         int call = begin(kind, request, stream);
         return new Connection.Stream() {
             @Override
             public void send(byte[] message) {
                 if (open.containsKey(call)) {
+                    probes.sending(message.length, probe);
                     link.send(new Frame(Frame.MESSAGE, call, message));
                 }
             }
@@ -108,13 +105,13 @@ final class OutgoingCalls implements FrameLink.Receiver {
         int number;
         do {
             number = numbers.incrementAndGet();
-        } while (open.putIfAbsent(number, call) != null);
+        } while (number == Frame.NO_CALL || open.putIfAbsent(number, call) != null);
         return number;
     }
 
     @Override
     public void received(Frame frame) {
-        heardNanos = System.nanoTime();
+        probes.heard();
         isAnswering = true;
         Call call = open.get(frame.call());
         if (call instanceof Stream stream && frame.kind() == Frame.MESSAGE) {
@@ -122,6 +119,9 @@ final class OutgoingCalls implements FrameLink.Receiver {
         } else if (call instanceof Question question && frame.kind() == Frame.ANSWER) {
             open.remove(frame.call());
             question.answer.complete(frame.body());
+        } else if (call instanceof Probe) {
+            open.remove(frame.call());
+            probes.answered(frame.call());
         } else if (call != null) {
             fail(frame.call(), frame.reason());
         }
@@ -132,6 +132,7 @@ final class OutgoingCalls implements FrameLink.Receiver {
         switch (open.remove(number)) {
             case Question question -> question.answer.completeExceptionally(failure);
             case Stream stream -> stream.ended.accept(failure);
+            case Probe unanswered -> {}
             case null -> {}
         }
     }
@@ -158,7 +159,6 @@ final class OutgoingCalls implements FrameLink.Receiver {
                 watch(question.deadline);
             } else {
                 link.send(Frame.end(number, ""));
-                closeIfSilent();
                 fail(number, "no answer within " + question.limit.toMillis() + " ms");
             }
         }
@@ -174,10 +174,31 @@ final class OutgoingCalls implements FrameLink.Receiver {
         return isAnswering && isOpen();
     }
 
-    void closeIfSilent() {
-        if (System.nanoTime() - heardNanos >= SILENCE_NANOS) {
-            close("no answer for a second");
+    /// Probes the connection, or closes it if it is dead. Called once a second, on the loop.
+    void tick(long patienceSeconds) {
+        long silent = probes.tick();
+        if (silent < patienceSeconds || (silent < SNAPSHOT_PATIENCE_SECONDS && sendsSnapshot())) {
+            probe();
+        } else {
+            close("nothing comes back on the connection");
         }
+    }
+
+    private boolean sendsSnapshot() {
+        return open.values().stream()
+                .anyMatch(it -> it instanceof Stream stream && stream.kind == PeerCall.SNAPSHOT);
+    }
+
+    /// Every release answers this question at once. A refusal is an answer too.
+    private void probe() {
+        int number = free(new Probe());
+        probes.probing(number);
+        link.send(new Frame(PeerCall.TERM.number(), number, links.request(new byte[0]).encoded()));
+    }
+
+    /// See [Connection#isCarrying].
+    boolean isCarrying() {
+        return probes.isCarrying() && isOpen();
     }
 
     /// Takes no further call, and fails the others soon.
@@ -194,7 +215,7 @@ final class OutgoingCalls implements FrameLink.Receiver {
         end = why;
         List.copyOf(open.keySet()).forEach(number -> fail(number, why));
         if (isAnswering) {
-            broken.run();
+            links.broken.run();
         }
     }
 }

@@ -80,7 +80,7 @@ public final class PeerPort implements AutoCloseable {
 
     private FrameLink.Receiver serve(FrameLink link) {
         return wire.equals(Surroundings.Wire.OPEN)
-                ? new IncomingCalls(link, links.loop(), service.get())
+                ? new IncomingCalls(link, links, service.get())
                 : new OverWire(link);
     }
 
@@ -96,7 +96,7 @@ public final class PeerPort implements AutoCloseable {
     private final class OverWire implements FrameLink, FrameLink.Receiver {
 
         private final FrameLink link;
-        private final IncomingCalls calls = new IncomingCalls(this, links.loop(), service.get());
+        private final IncomingCalls calls = new IncomingCalls(this, links, service.get());
         private volatile String caller = "";
 
         OverWire(FrameLink link) {
@@ -109,6 +109,11 @@ public final class PeerPort implements AutoCloseable {
                 caller = Request.read(frame.body()).from();
             }
             wire.carry(caller, links.node, () -> links.loop().execute(() -> deliver(frame)));
+        }
+
+        @Override
+        public void receivedPart() {
+            calls.receivedPart();
         }
 
         private void deliver(Frame frame) {

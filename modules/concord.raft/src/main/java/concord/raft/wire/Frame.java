@@ -21,6 +21,9 @@ public record Frame(byte kind, int call, byte[] body) {
     /// Ends a call from either side. The body is the reason.
     public static final byte END = -3;
 
+    /// The number that no call has.
+    public static final int NO_CALL = 0;
+
     /// The length of the body (4 bytes), the call (4) and the kind (1).
     static final int HEADER_BYTES = 9;
 

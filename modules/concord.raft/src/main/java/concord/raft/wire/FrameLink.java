@@ -11,6 +11,9 @@ public interface FrameLink {
         /// An exception closes the link.
         void received(Frame frame) throws IOException;
 
+        /// Called when bytes have arrived that do not complete a frame.
+        default void receivedPart() {}
+
         /// Called at the end of the link.
         void closed(String why);
     }

@@ -32,6 +32,9 @@ public final class FrameReader implements Pipe.Reader {
                 fill(begun, bytes);
             }
         }
+        if (isMidway()) {
+            receiver.receivedPart();
+        }
     }
 
     /// @return null while the header is incomplete

@@ -257,8 +257,9 @@ public final class Pipe implements NetworkLoop.Selectable {
     private void endIfStuck() {
         isWatched = false;
         long since = System.nanoTime() - STUCK_NANOS;
-        if (outbox.isStuckSince(since)
-                || (reader.isMidway() && !isPaused && readNanos - since < 0)) {
+        // A large socket buffer takes nothing for long, while the receipts show that it drains.
+        if (readNanos - since < 0
+                && (outbox.isStuckSince(since) || (reader.isMidway() && !isPaused))) {
             end("the connection has stood still for 30 s");
         }
         watch();

@@ -14,7 +14,7 @@ final class InFlightAppendsTest {
     private final InFlightAppends inFlight = new InFlightAppends();
 
     private boolean isOverdueAfter(int seconds) {
-        return inFlight.isOverdue(Duration.ofSeconds(seconds).toNanos());
+        return inFlight.isOverdue(Duration.ofSeconds(seconds).toNanos(), false);
     }
 
     @Test
@@ -25,18 +25,18 @@ final class InFlightAppendsTest {
     }
 
     @Test
-    void aLargeOneHasTheTimeThatASlowLinkTakes() {
+    void aLargeOneHasTheTimeThatASlowDiskTakes() {
         inFlight.add(1, 1, 16 << 20, 0);
         assertFalse(isOverdueAfter(60));
         assertTrue(isOverdueAfter(70));
     }
 
     @Test
-    void onlyUnacknowledgedEntriesNeedTransferTime() {
-        inFlight.add(1, 1, 16 << 20, 0);
-        assertEquals(Duration.ofSeconds(64).toNanos(), inFlight.transferNanos());
-        inFlight.acknowledge(1);
-        assertEquals(0, inFlight.transferNanos());
+    void theTimeOnTheLinkDoesNotCount() {
+        inFlight.add(1, 1, 100, 0);
+        assertFalse(inFlight.isOverdue(Duration.ofSeconds(100).toNanos(), true));
+        assertFalse(isOverdueAfter(103));
+        assertTrue(isOverdueAfter(104));
     }
 
     @Test

@@ -1,9 +1,8 @@
 package concord.raft.peer;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.Request;
@@ -14,7 +13,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -22,10 +20,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ConnectionTest {
@@ -57,43 +54,23 @@ class ConnectionTest {
         }
     }
 
-    /// The other machine takes a request, loses power, and resets the connection at the next byte.
+    /// A firewall has forgotten the connection, and drops its packets. The message would excuse
+    /// half a minute of silence on a connection that was alive before it.
     @Test
-    void aLongWaitNoticesThatTheOtherMachineHasRestarted() throws Exception {
+    void aConnectionThatAnswersNothingIsGivenUp() throws Exception {
         try (Links links = new Links("n1", () -> "", null, 1 << 20);
                 ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
-            BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-            links.bulk(to).open(PeerCall.PROPOSE, OPENING, received::add, received::add);
-            var wait =
-                    new FutureTask<>(
-                            () -> links.awaitBulk(to, received, Duration.ofSeconds(20)) != null);
-            try (Socket socket = server.accept()) {
-                socket.getOutputStream().write(GREETING);
-                socket.setSoTimeout(500);
-                assertThrows(SocketTimeoutException.class, socket.getInputStream()::readAllBytes);
-                Thread.ofPlatform().start(wait);
-                socket.setSoTimeout(10_000);
-                assertTrue(socket.getInputStream().read() >= 0);
-            }
-            assertTrue(wait.get(), "the stream has ended");
-        }
-    }
-
-    /// A firewall has forgotten the connection, and drops its packets.
-    @Test
-    void aLongWaitGivesUpAConnectionThatAnswersNothing() throws Exception {
-        try (Links links = new Links("n1", () -> "", null, 1 << 20);
-                ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Endpoint to = new Endpoint("127.0.0.1", server.getLocalPort());
-            BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-            links.bulk(to).open(PeerCall.PROPOSE, OPENING, received::add, received::add);
+            CompletableFuture<Throwable> ended = new CompletableFuture<>();
+            links.bulk(to)
+                    .open(PeerCall.PROPOSE, OPENING, _ -> {}, ended::complete)
+                    .send(new byte[4 << 20]);
             try (Socket socket = server.accept()) {
                 socket.getOutputStream().write(GREETING);
 
-                assertInstanceOf(
-                        IllegalStateException.class,
-                        links.awaitBulk(to, received, Duration.ofSeconds(8)));
+                assertEquals(
+                        to + ": nothing comes back on the connection",
+                        ended.get(25, TimeUnit.SECONDS).getMessage());
             }
         }
     }
