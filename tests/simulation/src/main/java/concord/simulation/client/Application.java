@@ -7,6 +7,7 @@ import concord.core.ErrorCode;
 import concord.core.Store;
 import concord.simulation.Dice;
 import concord.simulation.check.Era;
+import concord.simulation.check.Grants;
 import concord.simulation.check.Replay;
 import concord.simulation.check.Stalls;
 import concord.simulation.check.Timeline;
@@ -38,6 +39,7 @@ public final class Application {
             Workload workload,
             Replay.Member machine,
             Stalls stalls,
+            Grants grants,
             BooleanSupplier isOpen,
             long endNanos,
             Consumer<Runnable> threads) {}
@@ -49,6 +51,7 @@ public final class Application {
     final Concord member;
     final Store store;
     final Stalls stalls;
+    final Grants grants;
     private final Surroundings surroundings;
     private final List<String> running = new ArrayList<>();
 
@@ -60,6 +63,7 @@ public final class Application {
         this.workload = surroundings.workload;
         this.member = member;
         this.stalls = surroundings.stalls;
+        this.grants = surroundings.grants;
         this.store = member.store().timeout(TIMEOUT);
     }
 

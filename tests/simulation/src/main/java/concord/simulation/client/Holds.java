@@ -4,11 +4,11 @@ import concord.core.Entry;
 import concord.core.Range;
 import concord.core.recipe.KeptLease;
 import concord.simulation.RareState;
-import concord.simulation.model.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -16,8 +16,8 @@ import java.util.function.Function;
 public record Holds(Application app) {
 
     /// The last lease that a recipe has taken on each thread.
-    public static final ThreadLocal<Optional<KeptLease>> LEASE =
-            ThreadLocal.withInitial(Optional::empty);
+    public static final ThreadLocal<AtomicReference<Optional<KeptLease>>> LEASE =
+            ThreadLocal.withInitial(() -> new AtomicReference<>(Optional.empty()));
 
     /// A holder that is well watches its key.
     private static final long NOTICE_NANOS = 500_000_000;
@@ -28,13 +28,20 @@ public record Holds(Application app) {
     /// @param permits fewer than so many of them may remain
     record Rule(int permits, String blocking) {
         static final Rule ONE = new Rule(1, "");
+
+        long ahead(List<Entry> queue, long arrival) {
+            return queue.stream()
+                    .filter(it -> it.createRevision() < arrival)
+                    .filter(it -> it.key().toString().endsWith(blocking))
+                    .count();
+        }
     }
 
     /// Called on the thread that has just acquired.
     ///
     /// @return whether it still holds at the end
     boolean hold(Rule rule, OptionalLong token, BooleanSupplier isHeld) {
-        long lease = LEASE.get().orElseThrow().id();
+        long lease = LEASE.get().get().orElseThrow().id();
         own(lease).ifPresent(it -> requireTurn(it, rule, token));
         long began = Application.now();
         long goneNanos = Long.MAX_VALUE;
@@ -65,11 +72,12 @@ public record Holds(Application app) {
         try {
             call.run();
         } finally {
-            if (LEASE.get().filter(KeptLease::isHeld).isPresent()) {
+            if (LEASE.get().get().filter(KeptLease::isHeld).isPresent()) {
                 app.timeline.fail("a recipe leaves a lease that it goes on renewing");
             }
         }
         LEASE.get()
+                .get()
                 .filter(it -> app.stalls.isWellSince(began) && !app.era.leases.mayBeBroken(it.id()))
                 .ifPresent(it ->
                         it.onLost(() ->
@@ -78,9 +86,17 @@ public record Holds(Application app) {
     }
 
     /// A waiter never gives up before its time is over, and one that is well does so then.
-    <T> Optional<T> acquire(Duration patience, Function<Duration, Optional<T>> call) {
+    ///
+    /// @param prefix that of the keys in its queue
+    <T> Optional<T> acquire(
+            String prefix, Rule rule, Duration patience, Function<Duration, Optional<T>> call) {
         long began = Application.now();
-        Optional<T> held = call.apply(patience);
+        AtomicReference<Optional<KeptLease>> lease = LEASE.get();
+        Optional<T> held =
+                app.grants.waits(
+                        prefix,
+                        () -> isFirst(prefix, rule, lease.get()),
+                        () -> call.apply(patience));
         Duration waited = Duration.ofNanos(Application.now() - began);
         if (held.isEmpty()
                 && (waited.plusMillis(10).compareTo(patience) < 0
@@ -91,21 +107,29 @@ public record Holds(Application app) {
         return held;
     }
 
+    /// A waiter without a key would join at the end.
+    private boolean isFirst(String prefix, Rule rule, Optional<KeptLease> lease) {
+        long arrival =
+                lease.flatMap(it -> own(it.id())).map(Entry::createRevision).orElse(Long.MAX_VALUE);
+        return rule.ahead(queue(prefix), arrival) < rule.permits;
+    }
+
+    /// The keys of a longer name lie under the same prefix, and are in another queue.
+    private List<Entry> queue(String prefix) {
+        return app.era.replay.newest().keys().all(Range.prefix(prefix)).stream()
+                .filter(it -> it.key().toString().indexOf('/', prefix.length()) < 0)
+                .toList();
+    }
+
     private Optional<Entry> own(long lease) {
         return app.era.replay.newest().attachedTo(lease).findAny();
     }
 
     /// Earlier keys only leave, unless a restore brings them back.
     private void requireTurn(Entry own, Rule rule, OptionalLong token) {
-        State state = app.era.replay.newest();
         String key = own.key().toString();
-        List<Entry> queue =
-                state.keys().all(Range.prefix(key.substring(0, key.lastIndexOf('/') + 1)));
-        long ahead =
-                queue.stream()
-                        .filter(it -> it.createRevision() < own.createRevision())
-                        .filter(it -> it.key().toString().endsWith(rule.blocking))
-                        .count();
+        List<Entry> queue = queue(key.substring(0, key.lastIndexOf('/') + 1));
+        long ahead = rule.ahead(queue, own.createRevision());
         if (ahead >= rule.permits && !app.era.clients.isRestoring()) {
             app.timeline.fail(key + " is granted while " + ahead + " earlier keys remain");
         } else if (token.orElse(own.createRevision()) != own.createRevision()) {

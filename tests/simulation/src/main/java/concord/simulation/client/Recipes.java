@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Uses the recipes. The threads of an application share it.
 final class Recipes {
@@ -82,35 +83,44 @@ final class Recipes {
 
     private void call(Kind kind) {
         Duration patience = app.patience(dice.oneOf(0, 6_000, 6_000));
+        String queue = dice.oneIn(5) ? name + "/nested" : name;
         switch (kind) {
             case LOCK ->
-                    hold(holds.acquire(patience, new Lock(store, name, ttl)::acquire), Rule.ONE);
+                    lock(
+                            "locks/" + queue,
+                            Rule.ONE,
+                            patience,
+                            new Lock(store, queue, ttl)::acquire);
             case REENTRANT_LOCK -> reenter(shared, patience);
             case READ_WRITE_LOCK -> {
-                ReadWriteLock lock = new ReadWriteLock(store, name, ttl);
+                ReadWriteLock lock = new ReadWriteLock(store, queue, ttl);
                 if (dice.oneIn(3)) {
-                    hold(holds.acquire(patience, lock::write), Rule.ONE);
+                    lock("rwlocks/" + queue, Rule.ONE, patience, lock::write);
                 } else {
-                    hold(holds.acquire(patience, lock::read), new Rule(1, "w"));
+                    lock("rwlocks/" + queue, new Rule(1, "w"), patience, lock::read);
                 }
             }
-            case SEMAPHORE ->
-                    holds.acquire(patience, new Semaphore(store, name, PERMITS, ttl)::acquire)
-                            .ifPresent(it -> {
-                                hold(
-                                        new Rule(PERMITS, ""),
-                                        OptionalLong.empty(),
-                                        it::isHeld,
-                                        it::onLost);
-                                it.close();
-                            });
-            case ELECTION ->
-                    new Election(store, name, ttl)
-                            .campaign("candidate", patience)
-                            .ifPresent(it -> {
-                                hold(Rule.ONE, OptionalLong.of(it.token()), it::isHeld, it::onLost);
-                                it.close();
-                            });
+            case SEMAPHORE -> {
+                Semaphore semaphore = new Semaphore(store, queue, PERMITS, ttl);
+                Rule rule = new Rule(PERMITS, "");
+                holds.acquire("semaphores/" + queue + "/", rule, patience, semaphore::acquire)
+                        .ifPresent(it -> {
+                            hold(rule, OptionalLong.empty(), it::isHeld, it::onLost);
+                            it.close();
+                        });
+            }
+            case ELECTION -> {
+                Election election = new Election(store, queue, ttl);
+                holds.acquire(
+                                "elections/" + queue + "/",
+                                Rule.ONE,
+                                patience,
+                                time -> election.campaign("candidate", time))
+                        .ifPresent(it -> {
+                            hold(Rule.ONE, OptionalLong.of(it.token()), it::isHeld, it::onLost);
+                            it.close();
+                        });
+            }
             case CANDIDACY -> nominate(patience);
             case BARRIER -> meet(name + Application.now() / 4_000_000_000L, patience);
             case COUNTER -> {
@@ -127,11 +137,16 @@ final class Recipes {
         }
     }
 
-    private void hold(Optional<Lock.Held> held, Rule rule) {
-        held.ifPresent(it -> {
-            hold(rule, OptionalLong.of(it.token()), it::isHeld, it::onLost);
-            it.close();
-        });
+    private void lock(
+            String path,
+            Rule rule,
+            Duration patience,
+            Function<Duration, Optional<Lock.Held>> acquire) {
+        holds.acquire(path + "/", rule, patience, acquire)
+                .ifPresent(it -> {
+                    hold(rule, OptionalLong.of(it.token()), it::isHeld, it::onLost);
+                    it.close();
+                });
     }
 
     /// A holder that has lost must be told so.

@@ -82,6 +82,11 @@ public final class Disk {
         failsUntil = Math.max(failsUntil, nanos);
     }
 
+    /// Whether it neither hangs, nor is full, nor fails.
+    public boolean isSound() {
+        return Scheduler.get().now() >= Math.max(hangsUntil, Math.max(fullUntil, failsUntil));
+    }
+
     public int failedSyncs() {
         return failedSyncs;
     }

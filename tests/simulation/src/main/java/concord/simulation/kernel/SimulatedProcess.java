@@ -48,6 +48,10 @@ public final class SimulatedProcess {
         pausedUntil = Math.max(pausedUntil, nanos);
     }
 
+    public boolean isPaused() {
+        return Scheduler.get().now() < pausedUntil;
+    }
+
     /// Pauses it, and stops its monotonic clock meanwhile.
     public void suspendUntil(long nanos) {
         suspendedNanos += Math.max(0, nanos - Math.max(pausedUntil, Scheduler.get().now()));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// TCP in memory, below the real framing. A port stands for an address.
 public final class Network {
@@ -75,6 +76,12 @@ public final class Network {
         Link link = link(from, to);
         link.delayNanos = nanos;
         link.slowUntil = until;
+    }
+
+    /// Whether new packets pass both ways without a delay. Old connections may still be dead.
+    public boolean isClear(String one, String other) {
+        return Stream.of(link(one, other), link(other, one))
+                .allMatch(it -> Scheduler.get().now() >= Math.max(it.cutUntil, it.slowUntil));
     }
 
     /// Resets about half of a machine's connections, at both ends.

@@ -55,6 +55,7 @@ public enum Bug {
     UNDISCOVERED_MAJORITY,
     SMALL_MAJORITY,
     LEASE_FROM_REPLY,
+    NESTED_NAMES,
     SKIPPED_REVISION,
     WAITS_FOR_LOG,
     DEPOSED_APPENDS,
@@ -171,6 +172,14 @@ public enum Bug {
                                                         .with(it)
                                         : null);
             }
+            case NESTED_NAMES ->
+                    weaver.in(
+                            CORE + "recipe/Places",
+                            (_, it) ->
+                                    it instanceof InvokeInstruction call
+                                                    && call.name().equalsString("belongsTo")
+                                            ? code -> code.pop2().iconst_1()
+                                            : null);
             case SKIPPED_REVISION ->
                     weaver.in(
                             CORE + "watch/WatchDispatcher",

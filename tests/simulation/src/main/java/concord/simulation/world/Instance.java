@@ -7,6 +7,7 @@ import concord.core.spi.Observer;
 import concord.raft.apply.LogClock;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
+import concord.simulation.check.Grants;
 import concord.simulation.check.Replay;
 import concord.simulation.check.Stalls;
 import concord.simulation.client.Application;
@@ -31,6 +32,7 @@ final class Instance implements Observer {
     final SimulatedProcess process;
     final Host host;
     final Stalls stalls;
+    private final Grants grants;
     private final World world;
     private final int refusedWritesBefore;
     private final int failedSyncsBefore;
@@ -57,11 +59,16 @@ final class Instance implements Observer {
     /// The first entry that its latest truncation replaces.
     long truncatedFrom = -1;
 
+    /// From when it has been in a healthy majority, with no new fault or election.
+    private long healthySince;
+
     Instance(Host host) {
         this.host = host;
         this.world = host.world;
         this.process = host.newProcess();
         this.stalls = new Stalls(world.timeline, world::troubleEnd);
+        this.grants = new Grants(world.timeline);
+        this.healthySince = World.now();
         this.refusedWritesBefore = host.disk.refusedWrites();
         this.failedSyncsBefore = host.disk.failedSyncs();
     }
@@ -129,6 +136,16 @@ final class Instance implements Observer {
                 .collect(Collectors.joining());
     }
 
+    /// Looks for calls that wait without a cause. Called periodically.
+    void checkProgress() {
+        stalls.check();
+        healthySince =
+                world.isInHealthyMajority(host)
+                        ? Math.max(healthySince, world.lastStir())
+                        : World.now();
+        grants.check(Math.max(healthySince, world.nemesis.lastStallEnd()));
+    }
+
     /// Makes its clients call at once.
     void prompt() {
         Objects.requireNonNull(application).prompt();
@@ -186,6 +203,7 @@ final class Instance implements Observer {
                 world.workload,
                 Objects.requireNonNull(machine),
                 stalls,
+                grants,
                 () -> member().isPresent(),
                 World.FAULTS_END,
                 this::spawn);

@@ -68,6 +68,7 @@ final class Nemesis {
     private long restsUntil;
     private long lastFaultEnd;
     private long lastHindranceEnd;
+    private long lastStallEnd;
 
     Nemesis(World world, Dice dice) {
         this.world = world;
@@ -137,6 +138,7 @@ final class Nemesis {
         long nanos = dice.below(longestStallMillis) * World.MILLI;
         if (nanos > 100 * World.MILLI) {
             disturbs(World.now() + nanos);
+            lastStallEnd = Math.max(lastStallEnd, World.now() + nanos);
             lastHindranceEnd = Math.max(lastHindranceEnd, World.now() + nanos);
         }
         return nanos;
@@ -163,6 +165,11 @@ final class Nemesis {
 
     long lastFaultEnd() {
         return lastFaultEnd;
+    }
+
+    /// When the last thread that stalls for long goes on.
+    long lastStallEnd() {
+        return lastStallEnd;
     }
 
     /// Whether the last fault ended at least so long ago.

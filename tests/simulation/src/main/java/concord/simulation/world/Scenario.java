@@ -59,7 +59,7 @@ final class Scenario {
         }
         world.hosts.forEach(Host::supervise);
         world.wrongDisks.tick();
-        world.open().forEach(it -> it.stalls.check());
+        world.open().forEach(Instance::checkProgress);
         World.sleep(TICK_MILLIS);
     }
 

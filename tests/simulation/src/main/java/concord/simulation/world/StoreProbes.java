@@ -143,7 +143,7 @@ public final class StoreProbes {
 
     /// Asks half of the holders at the very moment at which their TTL has passed.
     public static void keeps(KeptLease lease) {
-        Holds.LEASE.set(Optional.of(lease));
+        Holds.LEASE.get().set(Optional.of(lease));
         Era era = world().era;
         if (world().dice.oneIn(2)) {
             Thread.startVirtualThread(() -> {

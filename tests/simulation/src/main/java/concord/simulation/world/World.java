@@ -172,6 +172,11 @@ final class World {
         troubleNanos = now();
     }
 
+    /// The last such event, or the beginning of the last fault.
+    long lastStir() {
+        return troubleNanos;
+    }
+
     /// The end of the last fault, lost packet or such event.
     long troubleEnd() {
         return Math.max(troubleNanos, Math.max(nemesis.lastFaultEnd(), network.lossEnd()));
@@ -214,6 +219,27 @@ final class World {
     private boolean isMajority(Predicate<Host> counts) {
         return era.configurations.isMajority(
                 id -> hosts.stream().anyMatch(it -> it.hasDataOf(id) && counts.test(it)));
+    }
+
+    /// Whether a member is in a majority whose members are open and not paused, have sound disks,
+    /// and reach each other. No leader may run outside it.
+    boolean isInHealthyMajority(Host host) {
+        List<Host> healthy =
+                open().filter(it -> !it.process.isPaused())
+                        .map(it -> it.host)
+                        .filter(it -> it.isMember() && it.disk.isSound() && reach(host, it))
+                        .toList();
+        return healthy.contains(host)
+                && canSpareAll(it -> !healthy.contains(it))
+                && healthy.stream().allMatch(one -> healthy.stream().allMatch(it -> reach(one, it)))
+                && hosts.stream()
+                        .flatMap(it -> it.running().stream())
+                        .filter(it -> it.leads() && !it.process.isPaused())
+                        .allMatch(it -> healthy.contains(it.host));
+    }
+
+    private boolean reach(Host one, Host other) {
+        return one.equals(other) || network.isClear(one.name, other.name);
     }
 
     boolean hasFormed() {
