@@ -108,10 +108,13 @@ public final class Laps {
                     Arrays.stream(Way.values())
                             .map(way -> new Application(way, way.endpoints(order), shared))
                             .toList();
+            // A cold client may time out and move on, and the first fault would then miss it.
+            Runnable admitEverywhere = outages.admitOnlyAt(order.getFirst());
             service.select(List.of(order.getFirst()));
             applications.forEach(Application::start);
             awaitSteps(shared.progress, PATIENCE);
             var _ = shared.progress.take(); // Only stalls during faults are judged.
+            admitEverywhere.run();
             service.select(members);
             for (Outage outage : faults) {
                 if (number == 1 || System.nanoTime() < end) {

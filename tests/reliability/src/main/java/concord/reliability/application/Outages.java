@@ -60,6 +60,14 @@ final class Outages {
         return Sockets.accepted(member, CLIENT_PORT).stream().mapToLong(Socket::received).sum();
     }
 
+    /// Makes all members but one refuse clients, and returns the action that ends that.
+    Runnable admitOnlyAt(Machine member) {
+        members.stream()
+                .filter(it -> !it.equals(member))
+                .forEach(it -> network.refuse(it.number(), CLIENT_PORT));
+        return this::release;
+    }
+
     /// Starts a fault.
     ///
     /// @param victim the member to hit, if the fault [hits one][Outage#hasVictim]

@@ -166,6 +166,11 @@ public final class Network {
         filter(member, "-A INPUT -p tcp --dport " + port + " -j DROP");
     }
 
+    /// Refuses all connections to a port of a member, until [#release].
+    public void refuse(int member, int port) {
+        filter(member, "-A INPUT -p tcp --dport " + port + " -j REJECT --reject-with tcp-reset");
+    }
+
     static void filter(int member, String rule) {
         inside(member, ("iptables -w " + rule).split(" ", -1));
     }
