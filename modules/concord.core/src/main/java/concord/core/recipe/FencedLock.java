@@ -52,17 +52,9 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
 
     @Override
     public void lock() {
-        boolean wasInterrupted = false;
-        while (true) {
-            try {
-                lockInterruptibly();
-                break;
-            } catch (InterruptedException e) {
-                wasInterrupted = true;
-            }
-        }
-        if (wasInterrupted) {
-            Thread.currentThread().interrupt();
+        boolean locked = false;
+        while (!locked) {
+            locked = tryUninterruptibly(LONGEST_NANOS);
         }
     }
 
@@ -76,11 +68,24 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
 
     @Override
     public boolean tryLock() {
+        return tryUninterruptibly(0);
+    }
+
+    /// Begins again after an interrupt, and keeps the flag for the caller.
+    private boolean tryUninterruptibly(long nanos) {
+        boolean wasInterrupted = false;
         try {
-            return tryLock(0, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+            while (true) {
+                try {
+                    return tryLock(nanos, TimeUnit.NANOSECONDS);
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
