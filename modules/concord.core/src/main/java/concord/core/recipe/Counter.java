@@ -1,16 +1,23 @@
 package concord.core.recipe;
 
+import concord.core.Amend;
+import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Entry;
+import concord.core.Key;
 import concord.core.Put;
 import concord.core.Store;
+import concord.core.Txn;
 import concord.core.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /// A distributed counter, updated by compare-and-set. An absent key counts as 0. Concurrent
-/// additions of one process share a write.
+/// additions of one process share a write. Every write keeps the key's TTL or lease, and does not
+/// extend it.
 public final class Counter {
 
     /// The result is empty if the sum overflows.
@@ -26,27 +33,33 @@ public final class Counter {
     }
 
     /// Returns the current value.
+    ///
+    /// @throws ConcordException.InvalidRequest if the key holds no integer
     public long get() {
         return store.get(key).map(Counter::number).orElse(0L);
     }
 
     /// Replaces the value. A concurrent [#add] takes effect entirely before or after it.
     public void set(long value) {
-        store.put(key, Value.of(value));
+        Txn txn = Txn.when(key, Condition.PRESENT).then(amend(key, value));
+        var unused = store.txn(txn.otherwise(Put.of(key, Value.of(value))));
     }
 
-    /// Atomically adds to the counter.
+    /// Atomically adds to the counter, within the store's timeout. The message of a timeout or an
+    /// interrupt says whether the addition may take effect.
     ///
     /// @return the updated value
     /// @throws ArithmeticException if the result overflows a `long`
+    /// @throws ConcordException.InvalidRequest if the key holds no integer
     public long add(long amount) {
         return ADDITIONS
                 .call(new Subject(store, key), amount)
                 .orElseThrow(() -> new ArithmeticException("long overflow"));
     }
 
-    private static Optional<List<OptionalLong>> addAll(Subject key, List<Long> amounts) {
-        Optional<Entry> entry = key.store().get(key.name());
+    private static Optional<List<OptionalLong>> addAll(
+            Supplier<Store> store, String key, List<Long> amounts) {
+        Optional<Entry> entry = store.get().get(key);
         long sum = entry.map(Counter::number).orElse(0L);
         List<OptionalLong> sums = new ArrayList<>();
         for (long amount : amounts) {
@@ -57,13 +70,19 @@ public final class Counter {
                 sums.add(OptionalLong.empty());
             }
         }
-        Put put = Put.of(key.name(), Value.of(sum)).when(Updates.unchanged(entry));
-        return sums.stream().allMatch(OptionalLong::isEmpty) || key.store().put(put).done()
+        Txn txn =
+                Txn.when(key, Updates.unchanged(entry))
+                        .then(entry.isPresent() ? amend(key, sum) : Put.of(key, Value.of(sum)));
+        return sums.stream().allMatch(OptionalLong::isEmpty) || store.get().txn(txn).succeeded()
                 ? Optional.of(sums)
                 : Optional.empty();
     }
 
+    private static Amend amend(String key, long value) {
+        return new Amend(Key.of(key), Optional.of(Value.of(value)), Optional.empty(), false);
+    }
+
     private static long number(Entry entry) {
-        return entry.value().as(Long.class);
+        return Updates.number(entry, long.class);
     }
 }

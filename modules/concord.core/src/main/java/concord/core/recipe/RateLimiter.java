@@ -2,22 +2,28 @@ package concord.core.recipe;
 
 import concord.core.ConcordException;
 import concord.core.Entry;
+import concord.core.Key;
 import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Store;
+import concord.core.Txn;
 import concord.core.Value;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// A distributed rate limiter with one limit per subject, shared by all processes. A subject that
-/// has been idle for a whole period may use its full limit in a burst.
+/// has been idle for a whole period may use its full limit in a burst, and regains permits at a
+/// steady rate. So one period can have almost twice the limit.
 ///
-/// It implements the generic cell rate algorithm (ITU-T I.371). Each subject has one key with its
-/// theoretical arrival time, which is advanced by compare-and-set and expires once that time has
-/// passed. Concurrent calls of one process share a write.
+/// It implements the generic cell rate algorithm (ITU-T I.371). Each subject has a key for each
+/// period with its theoretical arrival time, which is advanced by compare-and-set and expires once
+/// that time has passed. No other period writes that key, so limiters of one name never admit more
+/// than their limits together. Concurrent calls of one process share a write.
 public final class RateLimiter {
 
     private static final Updates<RateLimiter, Duration> CALLS = new Updates<>(RateLimiter::admit);
@@ -51,40 +57,62 @@ public final class RateLimiter {
         this.intervalMillis = (double) perMillis / limit;
     }
 
-    /// Acquires a permit for a subject if one is available.
+    /// Acquires a permit for a subject if one is available, within the store's timeout. The message
+    /// of a timeout or an interrupt says whether a permit may be used up.
     ///
     /// @return zero on success, otherwise the time to wait before retrying
     public Duration tryAcquire(String subject) {
         // With a slash of its own, a subject could have the key of a limiter with a longer name.
         String key = prefix + subject.replace("%", "%25").replace("/", "%2F");
-        return CALLS.call(new Subject(store, key), this);
+        return CALLS.call(new Subject(store, key + "%" + Duration.ofMillis(perMillis)), this);
     }
 
-    private static Optional<List<Duration>> admit(Subject key, List<RateLimiter> calls) {
-        Optional<Entry> entry = key.store().get(key.name());
-        double now = key.store().now().toEpochMilli();
-        // The time that the earlier calls have used up, from now on.
-        double used = Math.max(0, entry.map(it -> it.value().as(Double.class)).orElse(now) - now);
+    /// Releases up to 0.4.0 have one key for all periods, and share their limit through it. It is
+    /// left alone while it shows another period: a longer one takes it beyond the reach of this
+    /// one, and a shorter one of 0.4.0 sets it back, and would do so again after each write.
+    ///
+    /// @param calls they all have the period of the key
+    private static Optional<List<Duration>> admit(
+            Supplier<Store> store, String key, List<RateLimiter> calls) {
+        Key own = Key.of(key);
+        Key common = Key.of(key.substring(0, key.lastIndexOf('%')));
+        Map<Key, Entry> read = store.get().getAll(List.of(own, common));
+        Optional<Entry> ownEntry = Optional.ofNullable(read.get(own));
+        Optional<Entry> commonEntry = Optional.ofNullable(read.get(common));
+        double now = store.get().now().toEpochMilli();
+        long perMillis = calls.getFirst().perMillis;
+        double used = used(ownEntry, now);
+        double usedInCommon = used(commonEntry, now);
+        boolean shares = used <= usedInCommon && usedInCommon <= perMillis + SKEW_MILLIS;
+        used = shares ? usedInCommon : used;
         List<Duration> waits = new ArrayList<>();
         for (RateLimiter call : calls) {
-            if (used > call.perMillis + SKEW_MILLIS) {
-                used = 0; // only a limit with a longer period reaches that far
-            }
-            double excess = used + call.intervalMillis - call.perMillis;
+            double excess = used + call.intervalMillis - perMillis;
             if (excess < 1) { // less than a millisecond is rounding error
                 used += call.intervalMillis;
                 waits.add(Duration.ZERO);
             } else {
-                waits.add(Duration.ofMillis(Math.min((long) Math.ceil(excess), call.perMillis)));
+                waits.add(Duration.ofMillis(Math.min((long) Math.ceil(excess), perMillis)));
             }
         }
-        long ttl = Math.clamp((long) Math.ceil(used), 1, Lifetime.LONGEST_TTL.toMillis());
-        Put put =
-                Put.of(key.name(), Value.of(now + used))
-                        .ttl(Duration.ofMillis(ttl))
-                        .when(Updates.unchanged(entry));
-        return !waits.contains(Duration.ZERO) || key.store().put(put).done()
+        Txn txn = Txn.when(own, Updates.unchanged(ownEntry)).then(put(own, now, used));
+        if (shares) {
+            txn =
+                    txn.and(common, Updates.unchanged(commonEntry))
+                            .then(put(own, now, used), put(common, now, used));
+        }
+        return !waits.contains(Duration.ZERO) || store.get().txn(txn).succeeded()
                 ? Optional.of(waits)
                 : Optional.empty();
+    }
+
+    /// Returns the milliseconds that earlier calls have used up, from now on.
+    private static double used(Optional<Entry> entry, double now) {
+        return Math.max(0, entry.map(it -> Updates.number(it, double.class)).orElse(now) - now);
+    }
+
+    private static Put put(Key key, double now, double used) {
+        long ttl = Math.clamp((long) Math.ceil(used), 1, Lifetime.LONGEST_TTL.toMillis());
+        return Put.of(key, Value.of(now + used)).ttl(Duration.ofMillis(ttl));
     }
 }

@@ -1,9 +1,16 @@
 package concord.core.recipe;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import concord.core.ConcordException;
 import concord.core.Condition;
+import concord.core.Consistency;
 import concord.core.Entry;
+import concord.core.ErrorCode;
+import concord.core.Store;
+import concord.core.facade.StoreFacade;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +20,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Updates keys by compare-and-set. A process has one update of a key in progress, and combines the
-/// calls that arrive meanwhile into the next. If that fails, they all fail.
+/// calls that arrive meanwhile into the next. If that fails, they all fail. A call ends within the
+/// store's timeout, which covers its wait, its requests and their repetitions.
 ///
 /// @param <T> the argument of a call
 /// @param <R> its result
@@ -28,10 +39,28 @@ final class Updates<T, R> {
     interface Attempt<T, R> {
 
         /// Returns a result for each call, or empty if another process has written first.
-        Optional<List<R>> make(Subject key, List<T> calls);
+        ///
+        /// @param store supplies the store for one request, with the time that is left
+        Optional<List<R>> make(Supplier<Store> store, String key, List<T> calls);
     }
 
-    private record Call<T, R>(T argument, CompletableFuture<R> result) {}
+    /// @param isSent whether it is part of an attempt that may write
+    private record Call<T, R>(
+            T argument, Patience patience, CompletableFuture<R> result, AtomicBoolean isSent) {
+
+        /// Joins an attempt, unless its caller has left. [#leave] writes and reads in the opposite
+        /// order, so one of them sees the other.
+        boolean join() {
+            isSent.set(true);
+            return !result.isDone();
+        }
+
+        /// Joins no further attempt, and tells what is known of its effect.
+        String leave() {
+            boolean isUnsent = result.cancel(false) && !isSent.get();
+            return isUnsent ? "nothing was changed" : "the write may or may not take effect";
+        }
+    }
 
     private final Attempt<T, R> attempt;
 
@@ -47,15 +76,49 @@ final class Updates<T, R> {
         return read.map(it -> Condition.modRevision(it.modRevision())).orElse(Condition.ABSENT);
     }
 
+    /// Converts the value of a key.
+    ///
+    /// @param type a primitive type, which no JSON `null` fits
+    static <N> N number(Entry entry, Class<N> type) {
+        try {
+            return entry.value().as(type);
+        } catch (ConcordException.InvalidRequest e) {
+            throw new ConcordException.InvalidRequest(
+                    "cannot count with key '" + entry.key() + "': " + e.getMessage(), e);
+        }
+    }
+
     R call(Subject key, T argument) {
-        var call = new Call<>(argument, new CompletableFuture<R>());
-        if (!isFirst(key, call)) {
-            return await(call.result());
+        // A wrapper does not tell its timeout, unless its views are those of the wrapped store.
+        Duration timeout = Patience.timeoutOf(key.store().reading(Consistency.STRONG));
+        var call =
+                new Call<T, R>(
+                        argument,
+                        Patience.of(timeout),
+                        new CompletableFuture<>(),
+                        new AtomicBoolean());
+        if (isFirst(key, call)) {
+            try {
+                update(key, List.of(call));
+            } finally {
+                startNext(key);
+            }
         }
         try {
-            return update(key, List.of(argument)).getFirst();
-        } finally {
-            startNext(key);
+            return call.result().get(call.patience().leftNanos(), NANOSECONDS);
+        } catch (TimeoutException e) {
+            String message =
+                    "the update of '%s' had to wait for others, and did not end within %d ms; %s"
+                            .formatted(key.name(), timeout.toMillis(), call.leave());
+            throw ConcordException.reported(ErrorCode.TIMEOUT, message, 0);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ConcordException.Unavailable("interrupted while waiting; " + call.leave(), e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException("the update has failed", e.getCause());
         }
     }
 
@@ -88,13 +151,9 @@ final class Updates<T, R> {
         return calls;
     }
 
-    private void answer(Subject key, List<Call<T, R>> all) {
-        List<Call<T, R>> calls = all.stream().filter(it -> !it.result().isCancelled()).toList();
+    private void answer(Subject key, List<Call<T, R>> calls) {
         try {
-            List<R> results = update(key, calls.stream().map(Call::argument).toList());
-            for (int i = 0; i < calls.size(); i++) {
-                calls.get(i).result().complete(results.get(i));
-            }
+            update(key, calls);
         } catch (RuntimeException | Error e) {
             calls.forEach(it -> it.result().completeExceptionally(e));
         } finally {
@@ -102,27 +161,36 @@ final class Updates<T, R> {
         }
     }
 
-    private List<R> update(Subject key, List<T> calls) {
+    /// Completes the calls, unless the last one runs out of time or this thread is interrupted.
+    private void update(Subject key, List<Call<T, R>> all) {
+        Patience last = all.getLast().patience();
+        // The view of a wrapper might bypass it.
+        Supplier<Store> store =
+                () -> key.store() instanceof StoreFacade ? last.strict(key.store()) : key.store();
         for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
-            Optional<List<R>> results = attempt.make(key, calls);
+            List<Call<T, R>> calls = all.stream().filter(Call::join).toList();
+            if (calls.isEmpty()) {
+                return;
+            }
+            Optional<List<R>> results =
+                    attempt.make(store, key.name(), calls.stream().map(Call::argument).toList());
             if (results.isPresent()) {
-                return results.get();
+                for (int i = 0; i < calls.size(); i++) {
+                    calls.get(i).result().complete(results.get().get(i));
+                }
+                return;
             }
-            Patience.sleep(ThreadLocalRandom.current().nextLong(pause));
-        }
-    }
-
-    private static <R> R await(CompletableFuture<R> result) {
-        try {
-            return result.get();
-        } catch (InterruptedException e) {
-            result.cancel(false);
-            throw Patience.interrupted(e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
+            calls.forEach(it -> it.isSent().set(false));
+            long nanos = ThreadLocalRandom.current().nextLong(pause);
+            if (nanos >= last.leftNanos()) {
+                return;
             }
-            throw new IllegalStateException("the update has failed", e.getCause());
+            try {
+                NANOSECONDS.sleep(nanos);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
         }
     }
 }
