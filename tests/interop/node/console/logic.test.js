@@ -73,6 +73,25 @@ test("a recipe shares a queue with etcd's lock of its prefix, but not with a lon
   );
 });
 
+test('every key in a queue is a place, but only a recipe owns its lease', () => {
+  const entries = [
+    {key: 'locks/a/.lock', value: '"AA=="', encoding: 'base64'},
+    {key: 'locks/a/'},
+    {key: 'locks/a/mine', lease: 7},
+    {key: 'locks/a/0000000000000003', lease: 3},
+    {key: 'locks/readme'},
+    {key: 'rwlocks/b/.lock'},
+    {key: 'rwlocks/b/0000000000000004r', lease: 4},
+    {key: 'shedlock/c', lease: 7, value: '"x"'},
+  ];
+  assert.deepEqual(
+    placesOf(entries.map((it, at) => ({...it, create_revision: at}))).map(
+      it => `${it.name} ${it.ahead}${it.ownsLease ? ' own' : ''}`,
+    ),
+    ['a 0', 'a 1', 'a 2', 'a 3 own', 'b 0', 'b 0 own', 'c 0'],
+  );
+});
+
 test('the findings of a limping cluster of seven come worst first', () => {
   const time = '2026-01-01T00:00:00Z';
   const members = [0, 0, 0, 0, 5000, null, null].map((lag_entries, at) => ({

@@ -142,6 +142,21 @@ test("ShedLock's lock shows its holder, and can be broken", async t => {
   assert.deepEqual((await call('GET', '/kv?prefix=shedlock/')).entries, []);
 });
 
+test('a token for one lock revokes a key without a lease, and is told what it misses', async t => {
+  const grants = [{permissions: ['read', 'delete'], prefix: 'locks/backup/'}];
+  await call('POST', '/roles', {name: 'backup', grants});
+  const {token} = await call('POST', '/tokens', {name: 'backup', roles: ['backup']});
+  await call('PUT', '/kv/locks/backup/.lock', {value: 'consul'});
+  const tab = await open(t, token);
+  await tab.go('locks');
+  const key = tab.row('Locks', 'consul');
+  await tab.see('holds', key);
+  await tab.see('never expires', key);
+  await tab.see(/may not read all keys under elections\/, locks\//);
+  await tab.act('Revoke', {}, key);
+  assert.deepEqual((await call('GET', '/kv?prefix=locks/backup/')).entries, []);
+});
+
 test('backups are created, downloaded, verified and restored', async t => {
   const tab = await open(t);
   await tab.go('backups');

@@ -6,7 +6,9 @@ import concord.core.Quorum;
 import concord.core.Status;
 import concord.core.Store;
 import concord.core.recipe.Claim;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -16,11 +18,15 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /// The actuator endpoint `concord`, which shows and changes the members and the locks. Changes need
 /// `management.endpoint.concord.access=unrestricted`.
 @Endpoint(id = "concord", defaultAccess = Access.READ_ONLY)
 final class MembersEndpoint {
+
+    private static final int FORBIDDEN = 403;
+    private static final int CONFLICT = 409;
 
     private final ClusterView view;
 
@@ -46,9 +52,12 @@ final class MembersEndpoint {
                 all.put(
                         "members",
                         view.cluster().members().stream().map(MembersEndpoint::details).toList());
-                all.put(
-                        "locks",
-                        Claim.list(store, "").stream().map(MembersEndpoint::details).toList());
+                List<String> unreadable = new ArrayList<>();
+                List<Claim> claims = Claim.list(store, "", unreadable::add);
+                all.put("locks", claims.stream().map(MembersEndpoint::details).toList());
+                if (!unreadable.isEmpty()) {
+                    all.put("problem", "locks may be missing: " + refusal(unreadable));
+                }
             } catch (ConcordException.Unavailable
                     | ConcordException.Timeout
                     | ConcordException.Forbidden e) {
@@ -77,16 +86,20 @@ final class MembersEndpoint {
         details.put("ahead", claim.ahead());
         claim.since().ifPresent(it -> details.put("since", it.toString()));
         details.put("fencingToken", claim.token());
+        details.put("neverExpires", claim.neverExpires());
         return details;
+    }
+
+    private static String refusal(List<String> unreadable) {
+        return "the token may not read all keys under " + String.join(", ", unreadable);
     }
 
     /// Breaks a lock or makes a leader step down, at `/locks/FENCING_TOKEN`.
     @DeleteOperation
-    public void revoke(@Selector String locks, @Selector long token) {
-        change(() -> {
-            if (!locks.equals("locks")
-                    || Claim.list(store, "").stream()
-                            .noneMatch(it -> it.token() == token && it.revoke(store))) {
+    public WebEndpointResponse<Map<String, String>> revoke(
+            @Selector String locks, @Selector long token) {
+        return change(() -> {
+            if (!locks.equals("locks") || !isRevoked(token)) {
                 throw new ConcordException.NotFound(
                         "there is no "
                                 + locks
@@ -97,21 +110,52 @@ final class MembersEndpoint {
         });
     }
 
+    private boolean isRevoked(long token) {
+        List<String> unreadable = new ArrayList<>();
+        List<Claim> meant =
+                Claim.list(store, "", unreadable::add).stream()
+                        .filter(it -> it.token() == token)
+                        .toList();
+        if (meant.isEmpty() && !unreadable.isEmpty()) {
+            throw new ConcordException.Forbidden(
+                    "cannot tell whether there is a locks/" + token + ": " + refusal(unreadable));
+        }
+        // The keys of one import have one token.
+        List<String> names = meant.stream().map(Claim::name).distinct().toList();
+        if (names.size() > 1) {
+            throw new ConcordException.ConditionFailed(
+                    "the locks "
+                            + names
+                            + " share this fencingToken; use 'concord locks revoke NAME' or the console");
+        }
+        boolean revoked = false;
+        for (Claim claim : meant) {
+            revoked |= claim.revoke(store);
+        }
+        return revoked;
+    }
+
     /// Transfers Raft's leadership to a voter.
     @WriteOperation
-    public void transfer(String leader) {
-        change(() -> view.cluster().transfer(leader));
+    public WebEndpointResponse<Map<String, String>> transfer(String leader) {
+        return change(() -> view.cluster().transfer(leader));
     }
 
     /// Removes a member, which then stops.
     @DeleteOperation
-    public void remove(@Selector String id) {
-        change(() -> view.cluster().remove(id));
+    public WebEndpointResponse<Map<String, String>> remove(@Selector String id) {
+        return change(() -> view.cluster().remove(id));
     }
 
-    private static void change(Runnable change) {
+    /// Returns a refusal as a body, since Spring hides the message of an exception by default.
+    private static WebEndpointResponse<Map<String, String>> change(Runnable change) {
         try {
             change.run();
+            return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+        } catch (ConcordException.Forbidden | ConcordException.ConditionFailed e) {
+            return new WebEndpointResponse<>(
+                    Map.of("problem", String.valueOf(e.getMessage())),
+                    e instanceof ConcordException.Forbidden ? FORBIDDEN : CONFLICT);
         } catch (ConcordException.NotFound | ConcordException.InvalidRequest e) {
             String why = String.valueOf(e.getMessage());
             throw new InvalidEndpointRequestException(why, why, e);

@@ -87,7 +87,11 @@ final class Applications implements AfterEachCallback {
 
     /// Opens a server, for [#client].
     Concord server() {
-        servers.add(Concord.inMemory(Settings.parse(Map.of("http.port", "0"))));
+        return server(Settings.parse(Map.of("http.port", "0")));
+    }
+
+    Concord server(Settings settings) {
+        servers.add(Concord.inMemory(settings));
         return servers.getLast();
     }
 

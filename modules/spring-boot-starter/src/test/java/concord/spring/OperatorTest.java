@@ -7,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.core.Txn;
+import concord.core.Value;
+import concord.core.auth.AccessRole;
+import concord.core.auth.Grant;
+import concord.core.auth.Permission;
 import concord.core.recipe.Claim;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
@@ -28,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.Tag;
@@ -101,6 +108,50 @@ class OperatorTest {
         endpoint.revoke("locks", (Long) requireNonNull(locks.getLast().get("fencingToken")));
         assertTrue(second.getBean(LockProvider.class).lock(job).isPresent());
         order.unlock();
+    }
+
+    @Test
+    void theEndpointShowsAndBreaksWhatItsTokenMayAndExplainsTheRest() {
+        Settings guarded = Settings.parse(Map.of("http.port", "0", "auth.enabled", "true"));
+        Concord server = applications.server(guarded);
+        List<Grant> grants =
+                Stream.of("elections/orders/", "locks/stock/", "shedlock/")
+                        .map(it -> Grant.onPrefix(it, Permission.ADMIN))
+                        .toList();
+        server.access().roles().put(new AccessRole("shop", grants));
+        String secret = server.access().tokens().create("shop", List.of("shop")).secret();
+        Store store = server.store();
+        long stock = store.put("locks/stock/.lock", "consul").revision();
+        long hidden = store.put("locks/payroll/.lock", "consul").revision();
+        Value value = Value.of("imported");
+        long shared =
+                store.txn(Txn.of(Put.of("shedlock/a", value), Put.of("shedlock/b", value)))
+                        .revision();
+        var context =
+                applications.start(
+                        Applications.client(server)
+                                + LEADS
+                                + " concord.leader.role=orders concord.client.token="
+                                + secret);
+        Await.until("a leader", context.getBean(Leader.class)::isLeader);
+        MembersEndpoint endpoint = context.getBean(MembersEndpoint.class);
+
+        assertEquals(
+                List.of("orders false", "stock true", "a true", "b true"),
+                locks(context).stream()
+                        .map(it -> it.get("name") + " " + it.get("neverExpires"))
+                        .toList());
+        String refusal = "may not read all keys under elections/, locks/, rwlocks/, semaphores/";
+        assertTrue(String.valueOf(endpoint.members().get("problem")).endsWith(refusal));
+        assertEquals(204, endpoint.revoke("locks", stock).getStatus());
+        var refused = endpoint.revoke("locks", hidden);
+        assertEquals(403, refused.getStatus());
+        assertTrue(String.valueOf(refused.getBody()).contains(refusal));
+        assertEquals(409, endpoint.revoke("locks", shared).getStatus());
+        assertEquals(403, endpoint.remove("n1").getStatus());
+        assertEquals(
+                List.of("orders", "payroll", "a", "b"),
+                Claim.list(store, "").stream().map(Claim::name).toList());
     }
 
     @Test

@@ -12,6 +12,7 @@ import concord.core.ConcordException;
 import concord.core.recipe.Claim;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,20 +43,37 @@ public final class LocksCommands {
     }
 
     private static int list(Call call) throws IOException {
-        List<Claim> claims = Claim.list(call.store(), call.optionalParameter(PREFIX).orElse(""));
+        List<String> unreadable = new ArrayList<>();
+        List<Claim> claims =
+                Claim.list(
+                        call.store(), call.optionalParameter(PREFIX).orElse(""), unreadable::add);
         Table table = Table.of("NAME", "KIND", "STATE", "CLIENT", "SINCE", "FENCING TOKEN");
         for (Claim claim : claims) {
             table.row(
                     claim.name(),
                     claim.kind(),
-                    state(claim),
+                    state(claim) + (claim.neverExpires() ? ", never expires" : ""),
                     claim.holder().isEmpty() ? "-" : claim.holder(),
                     claim.since().map(it -> "" + it.truncatedTo(ChronoUnit.SECONDS)).orElse("-"),
                     claim.token());
         }
         call.answer()
-                .tell(table, json -> Answer.objects(json, "locks", claims, LocksCommands::fields));
+                .tell(
+                        table,
+                        json -> {
+                            Answer.objects(json, "locks", claims, LocksCommands::fields);
+                            json.writeFieldName("unreadable");
+                            json.writeArray(
+                                    unreadable.toArray(String[]::new), 0, unreadable.size());
+                        });
+        if (!unreadable.isEmpty()) {
+            call.shell().terminal().complain("locks may be missing: " + refusal(unreadable));
+        }
         return ExitCode.OK;
+    }
+
+    private static String refusal(List<String> unreadable) {
+        return "the token may not read all keys under " + String.join(", ", unreadable);
     }
 
     private static String state(Claim claim) {
@@ -76,25 +94,37 @@ public final class LocksCommands {
             json.writeStringField("since", claim.since().get().toString());
         }
         json.writeNumberField("fencing_token", claim.token());
+        json.writeBooleanField("never_expires", claim.neverExpires());
     }
 
     private static int revoke(Call call) throws IOException {
         String name = call.parameter(NAME);
         OptionalLong token = call.number(TOKEN);
+        List<String> unreadable = new ArrayList<>();
         List<Claim> meant =
-                Claim.list(call.store(), name).stream()
+                Claim.list(call.store(), name, unreadable::add).stream()
                         .filter(it -> it.name().equals(name))
                         .filter(it ->
                                 token.isPresent()
                                         ? it.token() == token.getAsLong()
                                         : it.ahead() == 0 || it.kind() == Claim.Kind.SEMAPHORE)
                         .toList();
-        if (meant.size() > 1) {
+        // The keys of one import have one token, and are revoked together.
+        List<Long> tokens = meant.stream().map(Claim::token).distinct().toList();
+        if (tokens.size() > 1) {
             throw new UsageException(
                     "'%s' has several holders; choose one of %s with %s"
-                            .formatted(name, meant.stream().map(Claim::token).toList(), TOKEN));
+                            .formatted(name, tokens, TOKEN));
         }
-        if (meant.isEmpty() || !meant.getFirst().revoke(call.store())) {
+        if (meant.isEmpty() && !unreadable.isEmpty()) {
+            throw new ConcordException.Forbidden(
+                    "cannot tell whether '" + name + "' has such a holder: " + refusal(unreadable));
+        }
+        boolean revoked = false;
+        for (Claim claim : meant) {
+            revoked |= claim.revoke(call.store());
+        }
+        if (!revoked) {
             throw new ConcordException.NotFound(
                     "'" + name + "' has no such holder now; 'concord locks list' shows them");
         }

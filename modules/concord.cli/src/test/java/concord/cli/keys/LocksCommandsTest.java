@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.cli.Commands;
+import concord.core.Put;
 import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.core.Value;
 import concord.core.recipe.Claim;
 import concord.core.recipe.Lock;
 import concord.core.recipe.ReadWriteLock;
@@ -18,10 +20,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class LocksCommandsTest {
@@ -99,5 +104,61 @@ class LocksCommandsTest {
         String json = concord.run("locks", "list", "-o", "json").ok();
         assertTrue(json.contains("\"fencing_token\":" + kept.token()), json);
         assertFalse(concord.run("locks", "list", "u").ok().contains("table"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "locks/job/.lock, lock, holds",
+        "locks/job/, lock, holds",
+        "elections/job/leader, election, leads",
+        "semaphores/job/.lock, semaphore, holds",
+        "rwlocks/job/.lock, read-lock, holds",
+        "rwlocks/job/new, write-lock, holds",
+        "shedlock/job, shedlock, holds"
+    })
+    void aKeyWithoutALeaseIsListedAndRevoked(String key, String kind, String state) {
+        store.put(key, Value.raw(new byte[] {0}));
+        assertEquals(List.of("job|" + kind + "|" + state + ", never expires|-"), list());
+        store.touch(key, LONG);
+        assertFalse(Claim.list(store, "job").getFirst().neverExpires());
+
+        concord.run("locks", "revoke", "job").ok();
+
+        assertEquals(0, store.count(Range.all()));
+    }
+
+    @Test
+    void waitersCountTheKeysOfAnImportWhichAreRevokedTogether() {
+        var _ =
+                store.bulk(
+                        Stream.of("job/.lock", "job/session", "other/.lock")
+                                .map(it -> Put.of("locks/" + it, Value.of("consul")))
+                                .toList());
+        var waiter = join("job", "a");
+        assertEquals(
+                List.of(
+                        "job|lock|holds, never expires|consul",
+                        "job|lock|holds, never expires|consul",
+                        "job|lock|waits behind 2|a",
+                        "other|lock|holds, never expires|consul"),
+                list());
+
+        concord.run("locks", "revoke", "job").ok();
+
+        assertTrue(waiter.join().orElseThrow().isHeld());
+        assertEquals(List.of("job|lock|holds|a", "other|lock|holds, never expires|consul"), list());
+        assertEquals(
+                List.of("false", "true"),
+                Value.json(concord.run("locks", "list", "-o", "json").ok())
+                        .json()
+                        .findValuesAsText("never_expires"));
+    }
+
+    @Test
+    void aPrefixNeverShowsPartOfAQueue() {
+        store.put("locks/job/a", "first");
+        store.put("locks/job/b", "second");
+
+        assertEquals(List.of(), Claim.list(store, "job/b"));
     }
 }

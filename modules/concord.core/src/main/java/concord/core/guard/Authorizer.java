@@ -20,6 +20,8 @@ import concord.core.Put;
 import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Txn;
+import concord.core.auth.AccessRole;
+import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.command.Writes;
 import concord.core.request.AccessRequest;
@@ -39,6 +41,7 @@ import concord.core.value.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -112,6 +115,8 @@ record Authorizer(Handler next, Caller caller) {
             case AccessRequest.ListTokens listTokens -> caller.requireAdmin("managing tokens");
             case AccessRequest.RevokeToken revokeToken -> caller.requireAdmin("managing tokens");
             case AccessRequest.PutRole putRole -> caller.requireAdmin("managing roles");
+            case AccessRequest.GetRole own when own.equals(AccessRequest.GetRole.CALLER) ->
+                    caller.requireValid();
             case AccessRequest.GetRole getRole -> caller.requireAdmin("managing roles");
             case AccessRequest.ListRoles listRoles -> caller.requireAdmin("managing roles");
             case AccessRequest.DropRole dropRole -> caller.requireAdmin("managing roles");
@@ -156,11 +161,26 @@ record Authorizer(Handler next, Caller caller) {
             return GuardedWatcher.begin(
                     caller, follow.watch().range(), () -> next.handle(follow, context));
         }
+        if (request.equals(AccessRequest.GetRole.CALLER)) {
+            return callersRole(context);
+        }
         try {
             return readable(request, next.handle(own(request), context));
         } catch (ConcordException.ConditionFailed e) {
             throw writesKeys(request) ? redacted(e) : e;
         }
+    }
+
+    /// The grants of all the caller's roles, as many as one role can have.
+    private Optional<AccessRole> callersRole(Context context) {
+        List<Grant> grants =
+                caller.token().roles().stream()
+                        .flatMap(it -> next.handle(new AccessRequest.GetRole(it), context).stream())
+                        .flatMap(role -> role.grants().stream())
+                        .distinct()
+                        .limit(AccessRole.GRANTS_MAX)
+                        .toList();
+        return grants.isEmpty() ? Optional.empty() : Optional.of(new AccessRole("caller", grants));
     }
 
     /// Checks the result too. A stream may be read for hours, so each entry is checked.

@@ -13,8 +13,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/// One holder or waiter of a lock or an election.
+/// One holder or waiter of a lock or an election. Every key in a queue is one, even if no recipe
+/// has written it, because the waiters behind it count it.
 ///
 /// @param kind the recipe
 /// @param name the name of the lock or election
@@ -69,16 +71,32 @@ public record Claim(
     }
 
     /// Lists the claims whose names begin with a prefix, with the waiters of each name in order. It
-    /// leaves out the recipes whose keys the caller may not read.
+    /// leaves out the keys that the caller may not read; [#list(Store, String, Consumer)] tells
+    /// where those are.
     ///
     /// @throws ConcordException.Forbidden if the caller may read none
     public static List<Claim> list(Store store, String prefix) {
-        return new ClaimReader(store).list(prefix);
+        return list(store, prefix, unreadable -> {});
     }
 
-    /// Returns the fencing token, which also tells this claim from all others.
+    /// Like [#list(Store, String)], and tells where claims may be missing.
+    ///
+    /// @param unreadable receives each key prefix, such as `locks/`, of which the caller may read
+    ///   only a part or nothing
+    public static List<Claim> list(Store store, String prefix, Consumer<String> unreadable) {
+        return new ClaimReader(store).list(prefix, unreadable);
+    }
+
+    /// Returns the fencing token. It tells this claim from all others, except among keys that one
+    /// write has created together, as an import does.
     public long token() {
         return entry.createRevision();
+    }
+
+    /// Returns whether its key has neither a lease nor a TTL, as after an import or a plain put. It
+    /// then blocks the waiters behind it until it is revoked.
+    public boolean neverExpires() {
+        return entry.lease().isEmpty() && entry.expiresAt().isEmpty();
     }
 
     /// Breaks the lock, or makes the leader step down. A waiter joins again at the end. The holder

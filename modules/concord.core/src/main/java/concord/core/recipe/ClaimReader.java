@@ -13,7 +13,11 @@ import concord.core.Range;
 import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.auth.AccessRole;
+import concord.core.auth.Permission;
+import concord.core.facade.StoreFacade;
 import concord.core.recipe.Claim.Kind;
+import concord.core.request.AccessRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -24,7 +28,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the keys of locks and elections as [Claim]s. The console's `api/locks.js` does the same.
 final class ClaimReader {
@@ -37,27 +43,78 @@ final class ClaimReader {
     private static final Duration REPLAY = Duration.ofSeconds(2);
 
     private final Store store;
+    private final List<Claim> claims = new ArrayList<>();
+    private boolean hasRead;
+    private String refusal = "";
+
+    /// The prefixes that the caller may read, once it has been refused.
+    private @Nullable List<String> granted;
 
     ClaimReader(Store store) {
         this.store = store;
     }
 
-    List<Claim> list(String prefix) {
-        List<Claim> claims = new ArrayList<>();
-        int refused = 0;
+    List<Claim> list(String prefix, Consumer<String> unreadable) {
         for (String root : ROOTS) {
-            try (Stream<Entry> entries = store.stream(Range.prefix(root + prefix))) {
-                claims.addAll(
-                        root.equals(SHEDLOCK)
-                                ? entries.map(ClaimReader::ofShedLock).toList()
-                                : ofQueues(root, entries));
-            } catch (ConcordException.Forbidden e) {
-                if (++refused == ROOTS.size()) {
-                    throw e;
-                }
+            if (!read(root, root + prefix)) {
+                unreadable.accept(root + prefix);
+                partsOf(root + prefix).forEach(part -> read(root, part));
             }
         }
+        if (!hasRead) {
+            String names = prefix.isEmpty() ? "" : " whose name begins with '" + prefix + "'";
+            throw new ConcordException.Forbidden(
+                    "cannot read any lock or election" + names + ": " + refusal);
+        }
         return List.copyOf(claims);
+    }
+
+    /// Adds the claims under a prefix, or returns false if the caller may not read it.
+    private boolean read(String root, String prefix) {
+        try (Stream<Entry> entries = store.stream(Range.prefix(prefix))) {
+            if (root.equals(SHEDLOCK)) {
+                entries.map(ClaimReader::ofShedLock).forEach(claims::add);
+            } else {
+                // A prefix that ends within the last segment of a key has only part of its queue.
+                addQueues(root, entries.filter(it -> queueOf(it).startsWith(prefix)));
+            }
+            hasRead = true;
+            return true;
+        } catch (ConcordException.Forbidden e) {
+            refusal = String.valueOf(e.getMessage());
+            return false;
+        }
+    }
+
+    /// Returns the parts of a refused prefix that the caller may read, in order and without
+    /// overlaps. If its grants are unknown, it may still have the one for exactly this name.
+    private List<String> partsOf(String prefix) {
+        if (granted == null) {
+            granted =
+                    callersRole().stream()
+                            .flatMap(role -> role.grants().stream())
+                            .filter(grant -> grant.allows(Permission.READ))
+                            .flatMap(grant -> grant.prefix().flatMap(Key::text).stream())
+                            .sorted()
+                            .toList();
+        }
+        List<String> parts = new ArrayList<>();
+        for (String part : granted.isEmpty() ? List.of(prefix + "/") : granted) {
+            if (part.startsWith(prefix) && (parts.isEmpty() || !part.startsWith(parts.getLast()))) {
+                parts.add(part);
+            }
+        }
+        return parts;
+    }
+
+    private Optional<AccessRole> callersRole() {
+        try {
+            return store instanceof StoreFacade own
+                    ? own.handler().handle(AccessRequest.GetRole.CALLER, own.context())
+                    : Optional.empty();
+        } catch (ConcordException.Forbidden e) {
+            return Optional.empty(); // a server of 0.4.0
+        }
     }
 
     /// The value is the time, an id and the holder. Release 0.3.0 writes no holder.
@@ -76,9 +133,8 @@ final class ClaimReader {
         }
     }
 
-    private List<Claim> ofQueues(String root, Stream<Entry> entries) {
-        List<Claim> claims = new ArrayList<>();
-        entries.filter(it -> it.lease().isPresent() && queueOf(it).length() > root.length())
+    private void addQueues(String root, Stream<Entry> entries) {
+        entries.filter(it -> queueOf(it).length() > root.length())
                 .sorted(Comparator.comparingLong(Entry::createRevision))
                 .collect(groupingBy(ClaimReader::queueOf, TreeMap::new, toList()))
                 .forEach((queue, places) -> {
@@ -91,7 +147,6 @@ final class ClaimReader {
                         claims.add(new Claim(kind, name, holder, ahead, since, place));
                     }
                 });
-        return claims;
     }
 
     private static String queueOf(Entry entry) {

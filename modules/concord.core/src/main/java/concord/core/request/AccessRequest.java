@@ -35,7 +35,12 @@ public sealed interface AccessRequest<R> extends Request<R> {
     record PutRole(AccessRole role) implements AccessRequest<Changed> {}
 
     /// Describes a role.
-    record GetRole(String name) implements AccessRequest<Optional<AccessRole>> {}
+    record GetRole(String name) implements AccessRequest<Optional<AccessRole>> {
+
+        /// Asks for the caller's own grants as one role, which any token may. No role can have this
+        /// name.
+        public static final GetRole CALLER = new GetRole("@caller");
+    }
 
     /// Describes all roles.
     record ListRoles() implements AccessRequest<List<AccessRole>> {}

@@ -1,5 +1,6 @@
 // Reads the queues that Concord's recipes keep: one leased key per holder or waiter, named
 // KIND/NAME/LEASE and ordered by create revision. That revision is the fencing token.
+// Waiters count every key under KIND/NAME/, so one with another name or no lease is a place too.
 // etcd's locks and elections are the same, but have any name, no KIND and a raw value.
 // ShedLock's are one key with a TTL. Core's ClaimReader does the same for the command line.
 import {textOf} from '../lib/bytes.js';
@@ -14,25 +15,38 @@ export const KINDS = {
   'shedlock/': 'ShedLock',
 };
 
-const PLACE = /^(.*\/)(-?[0-9a-f]{1,16})([rw]?)$/s;
+const PLACE = /^(-?[0-9a-f]{1,16})([rw]?)$/;
 
 const order = (a, b) => Number(BigInt(a.create_revision) - BigInt(b.create_revision));
 
 /** A reader waits only for earlier writers. Only etcd's clients also wait for longer names. */
 const blocks = (other, place) =>
+  !other.key_encoding &&
   other.key.startsWith(place.queue) &&
   (place.isEtcd || !other.key.includes('/', place.queue.length)) &&
   order(other, place) < 0 &&
   (place.mode !== 'r' || other.key.endsWith('w'));
 
 function placeOf(entry) {
-  const [, queue, id, mode] = entry.key.match(PLACE) ?? [];
-  if (entry.encoding && id === BigInt(entry.lease).toString(16)) {
+  const {key, lease} = entry;
+  const queue = key.slice(0, key.lastIndexOf('/') + 1);
+  const [, id, mode] = (lease && key.slice(queue.length).match(PLACE)) || [];
+  if (queue && id && entry.encoding && id === BigInt(lease).toString(16)) {
     const kind = entry.value === '""' ? 'etcd lock' : 'etcd election';
-    return {...entry, kind, name: queue.slice(0, -1), mode, queue, isEtcd: true};
+    const name = queue.slice(0, -1);
+    return {...entry, kind, name, mode, queue, isEtcd: true, ownsLease: true};
   }
-  const root = id?.length === 16 && Object.keys(KINDS).find(it => queue.startsWith(it));
-  return root ? {...entry, kind: KINDS[root], name: queue.slice(root.length, -1), mode, queue} : [];
+  const root = !entry.key_encoding && Object.keys(KINDS).find(it => key.startsWith(it));
+  if (root === 'shedlock/') return shedLockOf(entry);
+  if (!root || queue === root) return [];
+  return {
+    ...entry,
+    kind: KINDS[root],
+    name: queue.slice(root.length, -1),
+    mode: root !== 'rwlocks/' ? '' : key.endsWith('w') ? 'w' : 'r',
+    queue,
+    ownsLease: id?.length === 16,
+  };
 }
 
 /** The value is the time, an id and the holder. */
@@ -45,9 +59,13 @@ function shedLockOf(entry) {
 
 /** The places among the entries, by queue, each with the number of places `ahead` of it. */
 export function placesOf(entries) {
-  const all = entries.filter(entry => entry.lease).flatMap(placeOf);
-  const places = all.map(place => ({...place, ahead: all.filter(it => blocks(it, place)).length}));
-  const jobs = entries.filter(it => !it.lease && it.key.startsWith('shedlock/')).map(shedLockOf);
+  const all = entries.flatMap(placeOf);
+  const queued = all.filter(place => place.queue);
+  const places = queued.map(place => ({
+    ...place,
+    ahead: queued.filter(it => blocks(it, place)).length,
+  }));
+  const jobs = all.filter(place => !place.queue);
   return [...places.sort((a, b) => a.queue.localeCompare(b.queue) || order(a, b)), ...jobs];
 }
 
@@ -56,7 +74,7 @@ export function placesOf(entries) {
  * Entries have no timestamps, so this replays the history; it throws COMPACTED if that is gone.
  */
 export async function since(place, signal) {
-  if (!place.lease) return Date.parse(place.time) ? place.time : undefined;
+  if (!place.queue) return Date.parse(place.time) ? place.time : undefined;
   const {queue: prefix, create_revision: revision} = place;
   const awaited = new Set();
   if (place.ahead === 0 && place.kind !== 'Semaphore') {

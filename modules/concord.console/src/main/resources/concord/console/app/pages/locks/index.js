@@ -46,6 +46,7 @@ export default function Locks({params}) {
   const session = useSession();
   const prefixes = readable(session);
   const readsAll = session.may('read', '');
+  const unreadable = Object.keys(KINDS).filter(root => !session.may('read', root));
   const state = useLoad(
     signal => load(prefixes, readsAll, signal),
     [prefixes.join(), readsAll],
@@ -61,13 +62,18 @@ export default function Locks({params}) {
         : html`<code>${shorten(textOf(place) ?? '')}</code>`,
     Since: place => html`<${Since} place=${place} />`,
     'Fencing token': place => place.create_revision,
-    Lease: place => (place.lease ? leaseLink(place.lease) : NONE),
+    Lease: ({lease, ttl}) =>
+      lease ? leaseLink(lease) : ttl ? NONE : html`<${Badge} tone="warn">never expires<//>`,
     Actions:
       session.maySomewhere('delete') &&
       (place => session.may('delete', place.key) && revokeOf(place)),
   };
   const cut = html`
     <${Notice}>Only the first ${MAX_KEYS} of each kind are shown, so a queue may be incomplete.<//>`;
+  const missing = html`
+    <${Notice}>
+      Locks may be missing: your token may not read all keys under ${unreadable.join(', ')}
+    <//>`;
   return html`
     <${Page} title="Locks and leases"
       about="Revoking a holder breaks its lock, or makes it step down as leader.">
@@ -76,18 +82,22 @@ export default function Locks({params}) {
         <${LoadedTable} label="Locks" state=${state} list="places" columns=${columns} id="key"
           empty=${readsAll ? 'No lock is held.' : 'Your token sees no locks.'} />
         ${state.data?.isCut && cut}
+        ${unreadable.length > 0 && missing}
         ${!readsAll && html`<small>Finding etcd's locks needs a token that reads all keys.</small>`}
       <//>
       <${Leases} state=${state} />
     <//>`;
 }
 
-function revokeOf({key, name, lease, revision}) {
-  if (lease) return html`<${Revoke} id=${lease} />`;
+function revokeOf({key, name, queue, lease, ownsLease, revision}) {
+  if (ownsLease) return html`<${Revoke} id=${lease} />`;
+  const effect = queue
+    ? html`This deletes <code>${key}</code>, which no longer blocks the waiters behind it.`
+    : 'The job can then start again. ShedLock does not stop the one that is running.';
   return html`
     <${Action} label="Revoke" title="Break the lock ${name}?" danger done="Lock broken"
       request=${() => deleteKey(key, {mod_revision: raw(revision)})} run=${write}>
-      <p>The job can then start again. ShedLock does not stop the one that is running.</p>
+      <p>${effect}</p>
     <//>`;
 }
 
