@@ -10,13 +10,19 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A probe waits behind the data that was sent before it, and the buffers on the way hide whether
 /// that moves. So every frame from the other member counts as a sign of life, and a member that
 /// receives a large frame sends [receipts][IncomingCalls#receivedPart]. The data also extends the
-/// limit, since a slow link pauses for seconds after a lost packet, and 0.4.0 sends no receipts.
+/// limit: by its whole transfer time for 0.4.0, which sends no receipts, and otherwise by the few
+/// seconds that a slow link pauses after a lost packet.
 ///
 /// It counts [ticks][#tick] and not time, so a pause of this process is no silence of the other.
 final class Probes {
 
     /// Half of the slowest supported link, which two followers may share.
     private static final long BYTES_PER_SECOND = 128 << 10;
+
+    /// The bounds of that pause. It grows with the time for which the link has been slow.
+    private static final long SHORTEST_PAUSE_SECONDS = 2;
+
+    private static final long LONGEST_PAUSE_SECONDS = 10;
 
     /// @param bytesAhead what was sent between the previous probe and this one
     private record Probe(int call, long bytesAhead) {}
@@ -26,6 +32,7 @@ final class Probes {
     private long bytes;
     private volatile long silentSeconds;
     private volatile boolean isCarrying;
+    private volatile boolean hasReceipts;
 
     /// @param opening the extra time until the first sign of life
     Probes(Duration opening) {
@@ -76,6 +83,11 @@ final class Probes {
         silentSeconds = 0;
     }
 
+    /// Records that the other member sends receipts.
+    void receipted() {
+        hasReceipts = true;
+    }
+
     /// Called once a second, before the next probe is sent, and on the thread of [#heard].
     ///
     /// @return the seconds of silence that the data on its way does not explain
@@ -86,7 +98,10 @@ final class Probes {
             isCarrying = oldest != null;
             long silent = silentSeconds;
             silentSeconds = silent + 1;
-            return silent - (oldest == null ? 0 : oldest.bytesAhead) / BYTES_PER_SECOND;
+            long transfer = (oldest == null ? 0 : oldest.bytesAhead) / BYTES_PER_SECOND;
+            long slow = unanswered.size() - silent; // about one probe a second
+            long pause = Math.clamp(slow, SHORTEST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS);
+            return silent - (hasReceipts ? Math.min(transfer, pause) : transfer);
         } finally {
             lock.unlock();
         }

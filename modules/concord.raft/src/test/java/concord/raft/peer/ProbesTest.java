@@ -46,6 +46,27 @@ class ProbesTest {
     }
 
     @Test
+    void aConnectionThatDiesDuringALargeMessageEndsSoonIfReceiptsWereComing() {
+        probes.sending(16 << 20, this::probe);
+        answer(1);
+        probes.receipted();
+        assertEquals(3, secondsUntilDead());
+    }
+
+    @Test
+    void aLinkThatHasBeenSlowMayPauseLonger() {
+        probes.sending(16 << 20, this::probe);
+        answer(1);
+        probes.receipted();
+        for (int i = 0; i < 30; i++) {
+            probes.tick();
+            probe();
+            probes.heard();
+        }
+        assertEquals(11, secondsUntilDead());
+    }
+
+    @Test
     void aLargeMessageDoesNotHideThatTheConnectionWasDeadBefore() {
         probes.sending(16 << 20, this::probe);
         assertEquals(1, secondsUntilDead());
