@@ -9,8 +9,13 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Lifetime;
+import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.auth.Access;
+import concord.core.auth.AccessRole;
+import concord.core.auth.Grant;
+import concord.core.auth.Permission;
 import concord.core.recipe.Counter;
 import concord.core.recipe.RateLimiter;
 import java.lang.reflect.Proxy;
@@ -186,5 +191,21 @@ class CounterTest {
 
         writes.release(100);
         assertEquals(1101, counter.add(1000));
+    }
+
+    @Test
+    void settingItNeedsNoRightToRead() {
+        try (Concord guarded =
+                Concord.inMemory(Settings.builder().set(Settings.AUTH_ENABLED, true).build())) {
+            Access admin = guarded.access();
+            admin.roles().put(new AccessRole("resets", List.of(Grant.onAll(Permission.WRITE))));
+            Store writer =
+                    guarded.as(admin.tokens().create("job", List.of("resets")).secret()).store();
+
+            new Counter(writer, "visits").set(1);
+            new Counter(writer, "visits").set(2);
+
+            assertEquals(2, new Counter(guarded.store(), "visits").get());
+        }
     }
 }

@@ -180,6 +180,21 @@ class RateLimitChangesTest {
     }
 
     @Test
+    void aLongerPeriodThatIsNeverUsedUpGivesRelease040OneMoreBurstToo() {
+        Instance old = new Instance(10, MINUTE, true);
+        Instance longer = new Instance(100, HOUR, false);
+
+        for (int round = 0; round < 30; round++) {
+            old.call(15);
+            longer.call(1);
+            old.call(15);
+            clock.advance(Duration.ofSeconds(40));
+        }
+
+        assertWithin(old.limit, old, List.of(old, longer));
+    }
+
+    @Test
     void aChangedSettingAppliesAtOnceAndLeavesNoKeyBehind() {
         assertEquals(5, new Instance(5, HOUR, false).call(20));
         Instance shorter = new Instance(5, MINUTE, false);

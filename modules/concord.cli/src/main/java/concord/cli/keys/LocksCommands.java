@@ -109,12 +109,22 @@ public final class LocksCommands {
                                         ? it.token() == token.getAsLong()
                                         : it.ahead() == 0 || it.kind() == Claim.Kind.SEMAPHORE)
                         .toList();
-        // The keys of one import have one token, and are revoked together.
         List<Long> tokens = meant.stream().map(Claim::token).distinct().toList();
         if (tokens.size() > 1) {
             throw new UsageException(
                     "'%s' has several holders; choose one of %s with %s"
                             .formatted(name, tokens, TOKEN));
+        }
+        // The keys of one import have one token. They may be ordinary data.
+        if (meant.size() > 1 && token.isEmpty()) {
+            throw new UsageException(
+                    "'%s' is held by %d keys that were written together, such as '%s'; to delete them all, add %s %d"
+                            .formatted(
+                                    name,
+                                    meant.size(),
+                                    Table.clean(meant.getFirst().entry().key().toString()),
+                                    TOKEN,
+                                    tokens.getFirst()));
         }
         if (meant.isEmpty() && !unreadable.isEmpty()) {
             throw new ConcordException.Forbidden(

@@ -143,7 +143,10 @@ class LocksCommandsTest {
                         "other|lock|holds, never expires|consul"),
                 list());
 
-        concord.run("locks", "revoke", "job").ok();
+        String token = "" + store.get("locks/job/.lock").orElseThrow().createRevision();
+        String refusal = concord.run("locks", "revoke", "job").refused();
+        assertTrue(refusal.contains("to delete them all, add --fencing-token " + token), refusal);
+        concord.run("locks", "revoke", "job", "--fencing-token", token).ok();
 
         assertTrue(waiter.join().orElseThrow().isHeld());
         assertEquals(List.of("job|lock|holds|a", "other|lock|holds, never expires|consul"), list());
@@ -152,6 +155,12 @@ class LocksCommandsTest {
                 Value.json(concord.run("locks", "list", "-o", "json").ok())
                         .json()
                         .findValuesAsText("never_expires"));
+    }
+
+    @Test
+    void withoutAuthenticationTheCallerHasNoRole() {
+        String failure = concord.run("role", "show", "@caller").failed();
+        assertTrue(failure.contains("no role"), failure);
     }
 
     @Test

@@ -161,7 +161,7 @@ record Authorizer(Handler next, Caller caller) {
             return GuardedWatcher.begin(
                     caller, follow.watch().range(), () -> next.handle(follow, context));
         }
-        if (request.equals(AccessRequest.GetRole.CALLER)) {
+        if (request.equals(AccessRequest.GetRole.CALLER) && !caller.isAnonymous()) {
             return callersRole(context);
         }
         try {

@@ -2,7 +2,6 @@ package concord.core.recipe;
 
 import concord.core.Amend;
 import concord.core.ConcordException;
-import concord.core.Condition;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Put;
@@ -41,8 +40,11 @@ public final class Counter {
 
     /// Replaces the value. A concurrent [#add] takes effect entirely before or after it.
     public void set(long value) {
-        Txn txn = Txn.when(key, Condition.PRESENT).then(amend(key, value));
-        var unused = store.txn(txn.otherwise(Put.of(key, Value.of(value))));
+        try {
+            store.apply(amend(key, value)); // a condition would need the right to read
+        } catch (ConcordException.NotFound e) {
+            store.put(key, Value.of(value));
+        }
     }
 
     /// Atomically adds to the counter, within the store's timeout. The message of a timeout or an

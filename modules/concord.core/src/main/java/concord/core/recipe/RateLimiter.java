@@ -68,22 +68,25 @@ public final class RateLimiter {
     }
 
     /// Releases up to 0.4.0 have one key for all periods, and share their limit through it. It is
-    /// left alone while it shows another period: a longer one takes it beyond the reach of this
-    /// one, and a shorter one of 0.4.0 sets it back, and would do so again after each write.
+    /// left alone while it shows another period. A longer one takes it beyond the reach of this
+    /// one. A shorter one of 0.4.0 sets it back, and would forget its count again after each write,
+    /// so a third key remembers that for a period.
     ///
     /// @param calls they all have the period of the key
     private static Optional<List<Duration>> admit(
             Supplier<Store> store, String key, List<RateLimiter> calls) {
         Key own = Key.of(key);
         Key common = Key.of(key.substring(0, key.lastIndexOf('%')));
-        Map<Key, Entry> read = store.get().getAll(List.of(own, common));
+        Key apart = Key.of(key + "%apart");
+        Map<Key, Entry> read = store.get().getAll(List.of(own, common, apart));
         Optional<Entry> ownEntry = Optional.ofNullable(read.get(own));
         Optional<Entry> commonEntry = Optional.ofNullable(read.get(common));
         double now = store.get().now().toEpochMilli();
         long perMillis = calls.getFirst().perMillis;
         double used = used(ownEntry, now);
         double usedInCommon = used(commonEntry, now);
-        boolean shares = used <= usedInCommon && usedInCommon <= perMillis + SKEW_MILLIS;
+        boolean isSetBack = usedInCommon < used || read.containsKey(apart);
+        boolean shares = !isSetBack && usedInCommon <= perMillis + SKEW_MILLIS;
         used = shares ? usedInCommon : used;
         List<Duration> waits = new ArrayList<>();
         for (RateLimiter call : calls) {
@@ -95,11 +98,15 @@ public final class RateLimiter {
                 waits.add(Duration.ofMillis(Math.min((long) Math.ceil(excess), perMillis)));
             }
         }
-        Txn txn = Txn.when(own, Updates.unchanged(ownEntry)).then(put(own, now, used));
+        Txn txn = Txn.when(own, Updates.unchanged(ownEntry));
         if (shares) {
             txn =
                     txn.and(common, Updates.unchanged(commonEntry))
                             .then(put(own, now, used), put(common, now, used));
+        } else if (isSetBack) {
+            txn = txn.then(put(own, now, used), put(apart, now, perMillis));
+        } else {
+            txn = txn.then(put(own, now, used));
         }
         return !waits.contains(Duration.ZERO) || store.get().txn(txn).succeeded()
                 ? Optional.of(waits)

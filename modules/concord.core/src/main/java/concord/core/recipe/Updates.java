@@ -135,11 +135,7 @@ final class Updates<T, R> {
     private void startNext(Subject key) {
         List<Call<T, R>> calls = takeWaiting(key);
         if (!calls.isEmpty()) {
-            try {
-                Background.now(() -> answer(key, calls));
-            } catch (OutOfMemoryError noThread) {
-                answer(key, calls);
-            }
+            Lane.ofUpdates(key.store()).run(() -> answer(key, calls));
         }
     }
 
