@@ -58,7 +58,8 @@ class EventStreamTest {
                 new EventStream(
                         new Quiet(List.of(passed)),
                         EventId.parse(after),
-                        new MemoryBudget(1, Duration.ZERO).events());
+                        new MemoryBudget(1, Duration.ZERO).events(),
+                        Optional.empty());
         String greeting = events.greeting();
         events.write(out);
         return greeting + out.toString(StandardCharsets.UTF_8);
