@@ -1,5 +1,6 @@
 package concord.simulation.model;
 
+import concord.core.Amend;
 import concord.core.Condition;
 import concord.core.Delete;
 import concord.core.DeleteRange;
@@ -19,6 +20,7 @@ import concord.core.Touch;
 import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
+import concord.core.Value;
 import concord.core.Written;
 import concord.core.value.StoredValue;
 import java.time.Duration;
@@ -77,6 +79,9 @@ final class Draft {
     private Result step(Operation operation) {
         return switch (operation) {
             case Put put -> put(put);
+            case Amend(Key key, var value, var lifetime, boolean returnsPrevious)
+                    when lifetime.isEmpty() && entries.containsKey(key) ->
+                    amend(keys().get(key).orElseThrow(), value, returnsPrevious);
             case Delete delete -> delete(delete);
             case Touch touch -> touch(touch);
             case Get(Key key) -> new Got(keys().get(key));
@@ -117,6 +122,21 @@ final class Draft {
                                 : Optional.empty(),
                         lease));
         return new Written(outcome, revision, previous);
+    }
+
+    private Written amend(Entry old, Optional<Value> value, boolean returnsPrevious) {
+        revision = before.revision() + 1;
+        entries.put(
+                old.key(),
+                new Entry(
+                        old.key(),
+                        StoredValue.of(value.orElse(old.value())).inflated(),
+                        old.createRevision(),
+                        revision,
+                        old.version() + 1,
+                        old.expiresAt(),
+                        old.lease()));
+        return new Written(Outcome.DONE, revision, Optional.of(old).filter(_ -> returnsPrevious));
     }
 
     private Deleted delete(Delete delete) {
