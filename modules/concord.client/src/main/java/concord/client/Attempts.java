@@ -92,7 +92,10 @@ final class Attempts {
         if (failover.isClosed()) {
             return new ConcordException.Unavailable("the client is closed" + outcome(), why);
         }
-        String said = Failures.message(why.getStatus());
+        String said =
+                isLate(why) && !seen
+                        ? "no connection within " + timeout.toMillis() + " ms"
+                        : Failures.message(why.getStatus());
         if (!seen) {
             return new ConcordException.Unavailable(
                     "no server answers at " + failover + ": " + said + outcome(), why);
