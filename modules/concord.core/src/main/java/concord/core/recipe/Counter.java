@@ -41,7 +41,8 @@ public final class Counter {
     /// Replaces the value. A concurrent [#add] takes effect entirely before or after it.
     public void set(long value) {
         try {
-            store.apply(amend(key, value)); // a condition would need the right to read
+            // A condition would need the right to read.
+            var unused = store.apply(amend(key, value));
         } catch (ConcordException.NotFound e) {
             store.put(key, Value.of(value));
         }

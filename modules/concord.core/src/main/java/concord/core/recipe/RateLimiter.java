@@ -104,7 +104,7 @@ public final class RateLimiter {
                     txn.and(common, Updates.unchanged(commonEntry))
                             .then(put(own, now, used), put(common, now, used));
         } else if (isSetBack) {
-            txn = txn.then(put(own, now, used), put(apart, now, perMillis));
+            txn = txn.then(put(own, now, used), put(apart, now, (double) perMillis));
         } else {
             txn = txn.then(put(own, now, used));
         }
