@@ -180,7 +180,7 @@ class RateLimitChangesTest {
     }
 
     @Test
-    void aLongerPeriodThatIsNeverUsedUpGivesRelease040OneMoreBurstToo() {
+    void aLongerPeriodRemembersThatRelease040HasSetItBack() {
         Instance old = new Instance(10, MINUTE, true);
         Instance longer = new Instance(100, HOUR, false);
 
@@ -188,7 +188,7 @@ class RateLimitChangesTest {
             old.call(15);
             longer.call(1);
             old.call(15);
-            clock.advance(Duration.ofSeconds(40));
+            clock.advance(Duration.ofSeconds(round == 0 ? 1 : 80));
         }
 
         assertWithin(old.limit, old, List.of(old, longer));
