@@ -86,12 +86,13 @@ final class Connection extends Channel {
         faultNanos = System.nanoTime();
     }
 
-    /// Whether it has shown a fault within this time, and a call would now fare better: on its
-    /// successor, or because it has since passed a check. Behind a proxy, that means another
-    /// member.
+    /// Whether it has shown a fault within this time, and a call would now fare better. That is so
+    /// on its successor, unless it has merely lost a close contest. Without a successor, it is so
+    /// once it passes a check again, which behind a proxy means another member.
     boolean isWorthRetrying(long nanos) {
         long fault = faultNanos;
-        return System.nanoTime() - fault < nanos && (isRetired() || passedNanos - fault > 0);
+        boolean hasRecovered = passedNanos - fault > 0;
+        return System.nanoTime() - fault < nanos && (isRetired() ? !hasRecovered : hasRecovered);
     }
 
     /// Takes no further calls, and closes when those in progress have ended.

@@ -95,14 +95,16 @@ final class Failover implements AutoCloseable {
     }
 
     private void checked(Connection silent, boolean passed) {
+        if (passed) {
+            silent.passed();
+        } else {
+            silent.faulted();
+        }
         if (isCurrent(silent)) {
             isChecking = false;
             if (passed) {
                 isInDoubt = false;
                 rivals = 0;
-                silent.passed();
-            } else {
-                silent.faulted();
             }
         }
     }

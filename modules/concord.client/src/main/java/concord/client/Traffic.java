@@ -21,6 +21,9 @@ final class Traffic extends ClientStreamTracer.Factory {
     private volatile boolean isUpload;
     private volatile long activeNanos = System.nanoTime();
 
+    /// The largest sum of uploads that the waiting thread has seen.
+    private long mostBytes;
+
     /// @param uploadBytes the connection's sum of large requests, which share its link
     Traffic(AtomicLong uploadBytes) {
         this.uploadBytes = uploadBytes;
@@ -34,9 +37,13 @@ final class Traffic extends ClientStreamTracer.Factory {
         return failure.getCode() == Status.Code.UNAVAILABLE ? out : begun;
     }
 
-    /// Returns the time for which the request may be on its way without any sign of life.
+    /// Returns the time for which the request may be on its way without any sign of life. The
+    /// uploads that have finished beside it have used some of that.
     long sendingNanos() {
-        return isUpload ? uploadBytes.get() * BYTE_NANOS : 0;
+        if (isUpload) {
+            mostBytes = Math.max(mostBytes, uploadBytes.get());
+        }
+        return mostBytes * BYTE_NANOS;
     }
 
     /// Returns the time since the attempt began or last received something.

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -122,8 +123,8 @@ class OneAddressTest {
     void largeValuesCrossASlowLinkOnce() {
         byte[] bytes = new byte[200_000];
         new Random(1).nextBytes(bytes);
-        List<String> keys = List.of("large/a", "large/b", "large/c");
-        proxy.throttle(300_000);
+        List<String> keys = IntStream.range(0, 8).mapToObj(i -> "large/" + i).toList();
+        proxy.throttle(800_000);
 
         keys.stream()
                 .map(key ->

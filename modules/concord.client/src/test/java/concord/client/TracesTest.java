@@ -47,11 +47,11 @@ class TracesTest {
                 public Optional<RequestObserver> requests() {
                     return Optional.of(request -> {
                         TraceContext trace = request.trace();
-                        seen.add(
-                                request.route().replace("concord.v1.", "")
-                                        + " "
-                                        + trace.traceparent()
-                                        + trace.tracestate());
+                        String route = request.route().replace("concord.v1.", "");
+                        // On a busy machine, a slow call causes health checks.
+                        if (route.startsWith("Kv/") || route.startsWith("Watch/")) {
+                            seen.add(route + " " + trace.traceparent() + trace.tracestate());
+                        }
                         return RequestObserver.Observation.NONE;
                     });
                 }
@@ -66,6 +66,7 @@ class TracesTest {
         concord = Concord.inMemory(Settings.defaults(), List.of(observer), Surroundings.REAL);
         server = Served.over(concord);
         client = Client.builder(server.address()).traceContext(current::get).connect();
+        client.status(); // a slow first call could be repeated on another connection
     }
 
     @AfterEach
