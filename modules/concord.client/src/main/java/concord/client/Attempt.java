@@ -105,7 +105,7 @@ final class Attempt {
         }
         boolean mayMove = isRepeatable && silent >= headStart << doublings;
         if (mayMove
-                && (connection.isWorthRetrying(traffic.silentNanos())
+                && (connection.isWorthRetrying(stepNanos, traffic.silentNanos())
                         || (isIdle && connection.isRetired()))) {
             return false;
         }

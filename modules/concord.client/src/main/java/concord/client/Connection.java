@@ -82,17 +82,24 @@ final class Connection extends Channel {
         return System.nanoTime() - passedNanos < nanos;
     }
 
+    /// Notes a fault. A retired connection keeps its first, so that its calls need not wait longer.
     void faulted() {
-        faultNanos = System.nanoTime();
+        if (!isRetired() || passedNanos - faultNanos >= 0) {
+            faultNanos = System.nanoTime();
+        }
     }
 
-    /// Whether it has shown a fault within this time, and a call would now fare better. That is so
-    /// on its successor, unless it has merely lost a close contest. Without a successor, it is so
-    /// once it passes a check again, which behind a proxy means another member.
-    boolean isWorthRetrying(long nanos) {
+    /// Whether it has shown a fault, and a call would now fare better. That is so on its successor,
+    /// unless it has merely lost a close contest. Without a successor, it is so once it passes a
+    /// check again, which behind a proxy means another member.
+    ///
+    /// @param leastNanos the age from which a fault counts, so that a close contest can end
+    /// @param mostNanos the age up to which it counts
+    boolean isWorthRetrying(long leastNanos, long mostNanos) {
         long fault = faultNanos;
+        long age = System.nanoTime() - fault;
         boolean hasRecovered = passedNanos - fault > 0;
-        return System.nanoTime() - fault < nanos && (isRetired() ? !hasRecovered : hasRecovered);
+        return age < mostNanos && (isRetired() ? !hasRecovered && age >= leastNanos : hasRecovered);
     }
 
     /// Takes no further calls, and closes when those in progress have ended.

@@ -89,6 +89,8 @@ class NamedAlikeTest {
                 Served server = Served.over(concord);
                 Client client =
                         Client.builder(server.address()).timeout(Await.PATIENCE).connect()) {
+            client.store().get("k"); // a slow first call could be repeated on another connection
+            served.seen.clear();
             write(client.store());
         }
         assertEquals(EXPECTED, served.seen);
