@@ -22,9 +22,11 @@ import java.util.random.RandomGenerator;
 /// has new applications, one for each [Way], which start at the same member and meet every fault.
 public final class Laps {
 
-    /// The settings of the members. All timeouts have their defaults.
+    /// The settings of the members. All timeouts have their defaults. Snapshots are frequent, so
+    /// that a killed member does not replay the whole run beside the applications.
     public static final List<String> SETTINGS =
             List.of(
+                    "--snapshot-log-bytes=16MiB",
                     "--http-host=0.0.0.0",
                     "--metrics-host=0.0.0.0",
                     "--metrics-port=" + Machine.METRICS_PORT);
