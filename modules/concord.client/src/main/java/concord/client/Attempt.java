@@ -28,9 +28,10 @@ final class Attempt {
     private static final long LONGEST_QUIET_NANOS = SECONDS.toNanos(3);
     private static final int MOST_DOUBLINGS = 10;
 
-    /// A shorter timeout says nothing about a connection: it may still be opening, or its member
-    /// may not have noticed yet that it is cut off.
-    static final long TELLING_TIMEOUT_NANOS = SECONDS.toNanos(2);
+    /// A shorter timeout says nothing about a connection, and neither does a younger connection's.
+    static final long TELLING_TIMEOUT_NANOS = SECONDS.toNanos(1);
+
+    private static final Duration CONNECTING = Duration.ofSeconds(2);
 
     private final Failover failover;
     private final Connection connection;
@@ -125,7 +126,9 @@ final class Attempt {
     /// Leaves the connection after a transient failure.
     void failed(Status status) {
         boolean isTimeout = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-        boolean isTelling = System.nanoTime() - startNanos >= TELLING_TIMEOUT_NANOS;
+        boolean isTelling =
+                System.nanoTime() - startNanos >= TELLING_TIMEOUT_NANOS
+                        && connection.age().compareTo(CONNECTING) >= 0;
         if (!ABANDONED.equals(status) && (!isTimeout || isTelling)) {
             failover.leave(connection, isTimeout);
         }

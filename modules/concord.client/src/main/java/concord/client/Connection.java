@@ -19,12 +19,13 @@ final class Connection extends Channel {
 
     private final ManagedChannel channel;
     private final int number;
+    private final long openedNanos = System.nanoTime();
 
     /// The bytes of the large requests that have no response yet.
     private final AtomicLong uploadBytes = new AtomicLong();
 
     // When the server has last sent a response, passed a health check, and shown a fault.
-    private volatile long heardNanos = System.nanoTime() - TimeUnit.DAYS.toNanos(1);
+    private volatile long heardNanos = openedNanos - TimeUnit.DAYS.toNanos(1);
     private volatile long passedNanos = heardNanos;
     private volatile long faultNanos = heardNanos;
 
@@ -36,6 +37,10 @@ final class Connection extends Channel {
 
     int number() {
         return number;
+    }
+
+    Duration age() {
+        return Duration.ofNanos(System.nanoTime() - openedNanos);
     }
 
     @Override
