@@ -104,9 +104,11 @@ final class Attempt {
             return true;
         }
         boolean mayMove = isRepeatable && silent >= headStart << doublings;
+        // A retired connection takes no health check, so there a long silence is proof enough.
+        boolean isStranded =
+                connection.isRetired() && (isIdle || silent >= LONGEST_QUIET_NANOS << doublings);
         if (mayMove
-                && (connection.isWorthRetrying(stepNanos, traffic.silentNanos())
-                        || (isIdle && connection.isRetired()))) {
+                && (isStranded || connection.isWorthRetrying(stepNanos, traffic.silentNanos()))) {
             return false;
         }
         if (!connection.hasPassedWithin(quiet)) {

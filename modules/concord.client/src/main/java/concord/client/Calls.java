@@ -96,7 +96,7 @@ final class Calls {
 
     /// @param work makes one attempt, within a time in nanoseconds
     private <R> R call(Repeat repeat, Budget budget, BiFunction<Attempt, Long, R> work) {
-        Attempts past = new Attempts(failover, repeat, budget);
+        RetryHistory past = new RetryHistory(failover, repeat, budget);
         while (true) {
             if (failover.isClosed()) {
                 throw past.count() == 0 ? closed() : past.unanswered();

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the failed attempts of an operation and what they imply about its outcome.
-final class Attempts {
+final class RetryHistory {
 
     private final Failover failover;
     private final Repeat repeat;
@@ -23,7 +23,7 @@ final class Attempts {
     /// The last refusal by another cluster.
     private @Nullable StatusRuntimeException foreign;
 
-    Attempts(Failover failover, Repeat repeat, Budget budget) {
+    RetryHistory(Failover failover, Repeat repeat, Budget budget) {
         this.failover = failover;
         this.repeat = repeat;
         this.timeout = budget.timeout();
