@@ -26,6 +26,7 @@ final class Calls {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Failover failover;
+    private final OwnWrites ownWrites = new OwnWrites();
     private volatile boolean hasConnected;
 
     Calls(Failover failover) {
@@ -46,11 +47,11 @@ final class Calls {
         return call(repeat, budget, (attempt, patience) -> ask(attempt, method, request, patience));
     }
 
-    private static <Q, R> R ask(
+    private <Q, R> R ask(
             Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
         CallOptions options =
                 attempt.options().withDeadlineAfter(patienceNanos, TimeUnit.NANOSECONDS);
-        return ResponseStream.of(attempt, method, options, request).only();
+        return send(attempt, method, options, request).only();
     }
 
     /// Opens a response stream and waits for its first message.
@@ -60,11 +61,17 @@ final class Calls {
                 repeat, budget, (attempt, patience) -> open(attempt, method, request, patience));
     }
 
-    private static <Q, R> ResponseStream<R> open(
+    private <Q, R> ResponseStream<R> open(
             Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
-        var incoming = ResponseStream.of(attempt, method, attempt.options(), request);
+        var incoming = send(attempt, method, attempt.options(), request);
         incoming.awaitFirst(patienceNanos);
         return incoming;
+    }
+
+    private <Q, R> ResponseStream<R> send(
+            Attempt attempt, MethodDescriptor<Q, R> method, CallOptions options, Q request) {
+        Q prepared = ownWrites.prepare(request, attempt.connection());
+        return ResponseStream.of(attempt, method, options, prepared);
     }
 
     /// Reads a whole response stream, starting over if it is interrupted.
@@ -114,6 +121,9 @@ final class Calls {
                 }
                 R result = work.apply(attempt, repeat.anywhere ? half(left) : left);
                 hasConnected = true;
+                if (repeat.write) {
+                    ownWrites.written();
+                }
                 return result;
             } catch (StatusRuntimeException e) {
                 if (Thread.currentThread().isInterrupted()) {
@@ -134,7 +144,7 @@ final class Calls {
 
     /// Tests a connection before a call that cannot be repeated is risked on it. That call is made
     /// even if no member is ready, since a full store must still take deletions.
-    private static void tryOut(Attempt attempt, long patienceNanos) {
+    private void tryOut(Attempt attempt, long patienceNanos) {
         try {
             if (!HealthCheck.isServing(
                     ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), patienceNanos))) {

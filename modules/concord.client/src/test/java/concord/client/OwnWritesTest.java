@@ -1,0 +1,77 @@
+package concord.client;
+
+import static concord.core.Consistency.EVENTUAL;
+import static concord.core.Consistency.LEADER;
+import static concord.core.Consistency.STRONG;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.core.Concord;
+import concord.core.Consistency;
+import concord.core.Range;
+import concord.core.Settings;
+import concord.core.Store;
+import concord.core.spi.Event;
+import concord.core.spi.Observer;
+import concord.core.spi.OperationCall;
+import concord.core.spi.OperationKind;
+import concord.core.spi.OperationObserver;
+import concord.core.spi.Surroundings;
+import concord.testkit.Served;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// The level at which a member serves the reads of a client that has moved to it.
+class OwnWritesTest implements Observer, OperationObserver {
+
+    private volatile Consistency last = EVENTUAL;
+
+    @Test
+    void readsAreStrongAfterAMoveIfTheClientHasWritten() throws Exception {
+        try (Concord concord =
+                        Concord.inMemory(Settings.defaults(), List.of(this), Surroundings.REAL);
+                Served server = Served.over(concord);
+                Proxy proxy = new Proxy(server.address());
+                Client writer = Client.connect(proxy.address());
+                Client reader = Client.connect(proxy.address())) {
+            Store store = writer.store();
+            reader.store().get("key");
+            store.put("key", 1);
+            proxy.forget();
+
+            assertEquals(STRONG, levelOf(() -> store.get("key")));
+            assertEquals(EVENTUAL, levelOf(() -> store.reading(EVENTUAL).get("key")));
+            assertEquals(STRONG, levelOf(() -> store.reading(LEADER).count(Range.all())));
+            assertEquals(LEADER, levelOf(() -> reader.store().get("key")));
+        }
+    }
+
+    private Consistency levelOf(Runnable read) {
+        read.run();
+        return last;
+    }
+
+    @Override
+    public void on(Event event) {}
+
+    @Override
+    public Optional<OperationObserver> operations() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public boolean hears(OperationKind kind) {
+        return true;
+    }
+
+    @Override
+    public boolean wants(OperationKind kind, Consistency level) {
+        last = level;
+        return false;
+    }
+
+    @Override
+    public Observation begin(OperationCall call) {
+        return Observation.NONE;
+    }
+}
