@@ -40,7 +40,8 @@ public final class KeptLease implements AutoCloseable {
     private static final long FIRST_RETRY_NANOS = 100_000_000;
     private static final long LONGEST_RETRY_NANOS = 1_000_000_000;
 
-    /// A client does not repeat a revocation by itself, so the first one gets little time.
+    /// A client does not repeat a revocation by itself, so the first two get little time. Behind
+    /// one address, the second can reach the same member before that knows that it is cut off.
     private static final long FIRST_REVOCATION_NANOS = 1_000_000_000;
 
     private static final long REVOCATION_NANOS = 5_000_000_000L;
@@ -235,6 +236,10 @@ public final class KeptLease implements AutoCloseable {
         boolean wasInterrupted = Thread.interrupted();
         try {
             if (revoke(Patience.limited(store, FIRST_REVOCATION_NANOS))
+                    || (!time.isOver()
+                            && revoke(
+                                    Patience.limited(
+                                            time.strict(store), 2 * FIRST_REVOCATION_NANOS)))
                     || (!time.isOver() && revoke(time.strict(store)))) {
                 whenGone.run();
             } else {
