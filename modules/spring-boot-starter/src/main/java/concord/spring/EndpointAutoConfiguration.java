@@ -7,6 +7,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /// Auto-configures `/actuator/concord`, if the application exposes it.
 @AutoConfiguration(after = MemberAutoConfiguration.class)
@@ -19,7 +20,7 @@ public class EndpointAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    MembersEndpoint concordEndpoint(BeanFactory beans) {
-        return new MembersEndpoint(ClusterView.of(beans), beans.getBean(Store.class));
+    MembersEndpoint concordEndpoint(BeanFactory beans, Environment environment) {
+        return new MembersEndpoint(ClusterView.of(beans), beans.getBean(Store.class), environment);
     }
 }

@@ -19,12 +19,15 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /// The actuator endpoint `concord`, which shows and changes the members and the locks. Changes need
 /// `management.endpoint.concord.access=unrestricted`.
 @Endpoint(id = "concord", defaultAccess = Access.READ_ONLY)
 final class MembersEndpoint {
 
+    private static final String ACCESS = "management.endpoint.concord.access";
     private static final int FORBIDDEN = 403;
     private static final int CONFLICT = 409;
 
@@ -32,9 +35,15 @@ final class MembersEndpoint {
 
     private final Store store;
 
-    MembersEndpoint(ClusterView view, Store store) {
+    /// Spring ranks `enabled` and the defaults for all endpoints above `defaultAccess`, so it also
+    /// routes changes here that nobody meant to allow.
+    private final boolean isWritable;
+
+    MembersEndpoint(ClusterView view, Store store, Environment environment) {
         this.view = view;
         this.store = store;
+        Access access = Binder.get(environment).bind(ACCESS, Access.class).orElse(Access.READ_ONLY);
+        this.isWritable = access == Access.UNRESTRICTED;
     }
 
     /// Returns the quorum, the autopilot's decisions and, if there is a Raft leader, the members
@@ -148,8 +157,14 @@ final class MembersEndpoint {
     }
 
     /// Returns a refusal as a body, since Spring hides the message of an exception by default.
-    private static WebEndpointResponse<Map<String, String>> change(Runnable change) {
+    private WebEndpointResponse<Map<String, String>> change(Runnable change) {
         try {
+            if (!isWritable) {
+                throw new ConcordException.Forbidden(
+                        "the endpoint is read-only; to allow changes, set "
+                                + ACCESS
+                                + "=unrestricted");
+            }
             change.run();
             return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
         } catch (ConcordException.Forbidden | ConcordException.ConditionFailed e) {

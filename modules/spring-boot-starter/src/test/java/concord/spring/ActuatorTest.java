@@ -15,13 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.actuate.autoconfigure.endpoint.PropertiesEndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
-import org.springframework.boot.actuate.endpoint.OperationFilter;
-import org.springframework.boot.actuate.endpoint.invoke.ParameterValueMapper;
-import org.springframework.boot.actuate.endpoint.web.EndpointMediaTypes;
-import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpointDiscoverer;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -70,21 +64,7 @@ class ActuatorTest {
 
     /// The requests that Spring would route to the endpoint.
     private static List<String> routes(ApplicationContext context) {
-        var access = new PropertiesEndpointAccessResolver(context.getEnvironment());
-        return requireNonNull(
-                        new WebEndpointDiscoverer(
-                                        context,
-                                        ParameterValueMapper.NONE,
-                                        EndpointMediaTypes.DEFAULT,
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        List.of(OperationFilter.byAccess(access)))
-                                .getEndpoints())
-                .stream()
-                .filter(it -> it.getEndpointId().equals(EndpointId.of("concord")))
-                .flatMap(it -> it.getOperations().stream())
+        return EndpointAccessTest.webOperations(context).stream()
                 .map(it ->
                         it.getRequestPredicate().getHttpMethod()
                                 + " "
@@ -110,7 +90,9 @@ class ActuatorTest {
 
     @Test
     void theEndpointListsMembersAndRefusesAnUnknownOne() {
-        exposed.run(context -> {
+        var writable =
+                exposed.withPropertyValues("management.endpoint.concord.access=unrestricted");
+        writable.run(context -> {
             MembersEndpoint endpoint = context.getBean(MembersEndpoint.class);
             assertEquals(
                     List.of(Map.of("id", "n1", "address", "", "role", "leader", "lagEntries", 0L)),

@@ -52,7 +52,8 @@ import org.springframework.integration.support.locks.LockRegistry;
 class OperatorTest {
 
     private static final String LEADS =
-            " concord.leader.enabled=true management.endpoints.web.exposure.include=*";
+            " concord.leader.enabled=true management.endpoints.web.exposure.include=*"
+                    + " management.endpoint.concord.access=unrestricted";
 
     @RegisterExtension final Applications applications = new Applications();
     @TempDir Path directory;
