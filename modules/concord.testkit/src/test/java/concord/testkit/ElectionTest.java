@@ -168,6 +168,28 @@ class ElectionTest {
     }
 
     @Test
+    void aCandidateStaysOutUntilItsWorkHasReturned() throws InterruptedException {
+        Election quick = new Election(store, "boss", Duration.ofSeconds(1));
+        try (Candidacy stuck =
+                quick.nominate("a", _ -> events.add("won"), () -> events.add("lost"))) {
+            assertEquals("won", events.take());
+            var mayEnd = new CountDownLatch(1);
+            var _ = work(stuck, mayEnd);
+            stuck.resign();
+            assertEquals("interrupted, leading: false", events.take());
+            assertEquals("lost", events.take());
+
+            try (var _ = election.campaign("b", Await.PATIENCE).orElseThrow()) {
+                assertTrue(stuck.problem().orElseThrow().contains("ignores its interrupt"));
+                assertEquals(1, candidates().size());
+                mayEnd.countDown();
+                Await.until("no problem", () -> stuck.problem().isEmpty());
+            }
+            assertEquals(List.of("work ended", "won"), List.of(events.take(), events.take()));
+        }
+    }
+
+    @Test
     void aCallbackThatNeverReturnsDoesNotKeepTheLeadership() throws InterruptedException {
         CompletableFuture<Boolean> never = new CompletableFuture<>();
         Candidacy stuck =

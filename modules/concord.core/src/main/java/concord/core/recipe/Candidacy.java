@@ -3,6 +3,7 @@ package concord.core.recipe;
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
+import concord.core.ConcordException;
 import concord.core.log.QueuedLogger;
 import concord.core.recipe.Election.Leadership;
 import java.time.Duration;
@@ -28,6 +29,8 @@ public final class Candidacy implements AutoCloseable {
 
     /// The last term, which may have ended.
     private volatile @Nullable Term current;
+
+    private volatile @Nullable String problem;
 
     Candidacy(
             Election election,
@@ -57,9 +60,16 @@ public final class Candidacy implements AutoCloseable {
                 : OptionalLong.empty();
     }
 
+    /// Returns why this candidate is out of the election: the store refuses it, or work of its last
+    /// leadership is overdue. It rejoins by itself once the cause is gone. An outage of the store
+    /// is not reported here.
+    public Optional<String> problem() {
+        return closed ? Optional.empty() : Optional.ofNullable(problem);
+    }
+
     /// Runs work on this thread if this candidate leads, and interrupts it when that leadership
     /// ends. A candidate that resigns or closes keeps its successor waiting until the work has
-    /// returned, for at most the TTL.
+    /// returned, for at most the TTL. It does not campaign again until the work has returned.
     ///
     /// @return whether the work was started
     public boolean runIfLeader(LeaderWork work) {
@@ -82,8 +92,11 @@ public final class Candidacy implements AutoCloseable {
                 if (failing) {
                     Thread.sleep(RETRY);
                 }
-                Optional<Leadership> won =
-                        election.campaign(candidate, ChronoUnit.FOREVER.getDuration());
+                Term last = current;
+                if (last != null) {
+                    last.awaitIdle();
+                }
+                Optional<Leadership> won = join(election, candidate);
                 failing = false;
                 try (Leadership leadership = won.orElse(null)) {
                     if (leadership != null && leadership.isHeld() && !closed) {
@@ -102,6 +115,25 @@ public final class Candidacy implements AutoCloseable {
         }
     }
 
+    /// After a problem, one attempt does not wait for its turn. Otherwise the problem would be
+    /// reported for as long as another candidate leads.
+    private Optional<Leadership> join(Election election, String candidate) {
+        Duration patience = problem == null ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
+        try {
+            Optional<Leadership> won = election.campaign(candidate, patience);
+            problem = null;
+            return won;
+        } catch (ConcordException.Unavailable
+                | ConcordException.Timeout
+                | ConcordException.Overloaded e) {
+            problem = null; // a slow store needs an attempt with the full timeout
+            throw e;
+        } catch (RuntimeException e) {
+            problem = "The campaign failed, and is retried: " + e.getMessage();
+            throw e;
+        }
+    }
+
     private void lead(Leadership leadership) throws InterruptedException {
         Term term = new Term(leadership);
         leadership.onLost(term::end);
@@ -115,12 +147,14 @@ public final class Candidacy implements AutoCloseable {
             term.end();
             List<String> late = term.awaitWorkers(ttl);
             if (!late.isEmpty()) {
-                LOG.log(
-                        WARNING,
+                String overdue =
                         "The leadership has ended, but the work on "
                                 + late
                                 + " ignores its interrupt and may overlap with the next leader's."
-                                + " Make it stop when interrupted.");
+                                + " This candidate stays out of the election until the work has"
+                                + " returned. Make it stop when interrupted.";
+                problem = overdue;
+                LOG.log(WARNING, overdue);
             }
             Thread.interrupted(); // lets the callback use the store
             onLost.run();

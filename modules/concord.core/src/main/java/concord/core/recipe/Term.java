@@ -126,6 +126,18 @@ final class Term {
         }
     }
 
+    /// Waits for the work in progress, however long it takes.
+    void awaitIdle() throws InterruptedException {
+        lock.lock();
+        try {
+            while (!workers.isEmpty()) {
+                changed.await();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// Waits for the work in progress, and ignores interrupts.
     ///
     /// @return the names of the threads that still work after the limit
