@@ -42,6 +42,10 @@ public final class Leader {
     /// Guards the fields below and the start of works.
     private final ReentrantLock lock = new ReentrantLock();
 
+    /// The threads in [#runIfLeader], which can outlast a stop of the context.
+    private final List<Thread> workers = new ArrayList<>();
+
+    private volatile boolean joined;
     private volatile @Nullable Candidacy candidacy;
     private OptionalLong announced = OptionalLong.empty();
 
@@ -78,8 +82,22 @@ public final class Leader {
     ///
     /// @return whether the work was started
     public boolean runIfLeader(LeaderWork work) {
-        Candidacy current = candidacy;
-        return current != null && current.runIfLeader(work);
+        Candidacy current;
+        lock.lock();
+        try {
+            current = candidacy;
+            if (current == null) {
+                return false;
+            }
+            workers.add(Thread.currentThread());
+        } finally {
+            lock.unlock();
+        }
+        try {
+            return current.runIfLeader(work);
+        } finally {
+            update(() -> workers.remove(Thread.currentThread()));
+        }
     }
 
     /// Runs work during this and every later leadership, as [WhileLeader] does.
@@ -101,16 +119,50 @@ public final class Leader {
         }
     }
 
-    /// 1 while this instance leads, 0 while it waits, and no number unless it campaigns.
+    /// 1 while this instance leads, otherwise 0, and no number unless it wants to lead.
     double leading() {
-        return candidacy == null ? Double.NaN : isLeader() ? 1 : 0;
+        return !joined ? Double.NaN : isLeader() ? 1 : 0;
+    }
+
+    /// Why this instance is out of the election although it wants to lead.
+    Optional<String> problem() {
+        lock.lock();
+        try {
+            if (joined && candidacy == null) {
+                return Optional.of(
+                        "The work on "
+                                + workers.stream().map(Thread::getName).toList()
+                                + " has outlasted a stop of the context. This instance stays out"
+                                + " of the election until the work has returned.");
+            }
+            return Optional.ofNullable(candidacy).flatMap(Candidacy::problem);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Starts to campaign, unless it does already.
     void join() {
+        update(() -> joined = true);
+    }
+
+    /// Stops the work, announces that, and resigns.
+    void leave() {
+        update(() -> joined = false);
+        Candidacy current = candidacy;
+        if (current != null) {
+            current.close();
+            update(() -> candidacy = null);
+        }
+    }
+
+    /// Makes a change, and starts the campaign if it is due. A candidacy waits only for its own
+    /// work, so a new one must not begin while work of the last one runs.
+    private void update(Runnable change) {
         lock.lock();
         try {
-            if (candidacy == null) {
+            change.run();
+            if (joined && candidacy == null && workers.isEmpty()) {
                 candidacy = election.nominate(Claim.thisProcess(), this::won, this::lost);
             }
         } finally {
@@ -118,17 +170,8 @@ public final class Leader {
         }
     }
 
-    /// Stops the work, announces that, and resigns.
-    void leave() {
-        Candidacy current = candidacy;
-        if (current != null) {
-            current.close();
-            candidacy = null;
-        }
-    }
-
     private void won(long token) {
-        lock.lock(); // also waits until join() has set the candidacy
+        lock.lock(); // also waits until update() has set the candidacy
         try {
             announced = OptionalLong.of(token);
             works.forEach(work -> start(work, token));

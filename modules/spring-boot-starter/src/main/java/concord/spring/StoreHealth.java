@@ -2,16 +2,21 @@ package concord.spring;
 
 import concord.core.Status;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 
 /// The result of a health indicator, free of the types that differ between Spring Boot 3 and 4.
 record StoreHealth(boolean isUp, Map<String, Object> details) {
 
-    /// Refused configuration leaves it up: every instance has the same, also after a restart.
+    /// Refused configuration leaves it up: every instance has the same, also after a restart. An
+    /// instance that is out of the election is up too, since it still serves requests.
     static StoreHealth of(BeanFactory beans) {
         ClusterView view = ClusterView.of(beans);
         Status status = view.status().get();
         Map<String, Object> details = ClusterView.details(status, view.quorum().get());
+        Optional.ofNullable(beans.getBeanProvider(LeaderLifecycle.class).getIfAvailable())
+                .flatMap(it -> it.leader().problem())
+                .ifPresent(why -> details.put("notCampaigning", why));
         beans.getBeanProvider(PrivateLocks.class)
                 .ifAvailable(
                         it -> it.warning().ifPresent(warning -> details.put("warning", warning)));

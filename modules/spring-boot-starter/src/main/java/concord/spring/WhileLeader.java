@@ -11,6 +11,9 @@ import java.lang.annotation.Target;
 ///
 /// The method takes no parameter, or the fencing token as a `long`. If it throws, the instance
 /// resigns, so that the next one tries. If it returns, the instance goes on leading.
+///
+/// Two runs never overlap in one instance: after a leadership has ended, the instance stays out of
+/// the election until the method has returned.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -2,16 +2,22 @@ package concord.spring;
 
 import concord.core.recipe.LeaderWork;
 import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.Pointcuts;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ReflectionUtils;
 
 /// Hands the [WhileLeader] methods of all beans to the [Leader].
@@ -21,6 +27,10 @@ final class WhileLeaderMethods implements BeanPostProcessor {
 
     /// A refresh initializes a bean again, which must not start its work a second time.
     private final Set<String> registered = ConcurrentHashMap.newKeySet();
+
+    /// Neither must a second `@Bean` method that returns the same object.
+    private final Set<Object> targets =
+            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
 
     WhileLeaderMethods(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -40,10 +50,15 @@ final class WhileLeaderMethods implements BeanPostProcessor {
                             + name
                             + " is no singleton; move the method to one");
         }
-        if (registered.add(name)) {
+        if (registered.add(name) && targets.add(target(bean))) {
             methods.forEach(method -> beans.getBean(Leader.class).whileLeader(work(bean, method)));
         }
         return bean;
+    }
+
+    private static Object target(Object bean) {
+        Object inner = AopProxyUtils.getSingletonTarget(bean);
+        return inner == null ? bean : target(inner);
     }
 
     /// The annotated methods of a class.
@@ -55,12 +70,27 @@ final class WhileLeaderMethods implements BeanPostProcessor {
                 : Set.of();
     }
 
+    private static boolean isAsync(Object bean, Method method) {
+        Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+        return bean instanceof Advised proxy
+                && Stream.of(proxy.getAdvisors())
+                        .anyMatch(it ->
+                                it instanceof AsyncAnnotationAdvisor async
+                                        && Pointcuts.matches(async.getPointcut(), method, type));
+    }
+
     private static LeaderWork work(Object bean, Method method) {
         List<Class<?>> parameters = List.of(method.getParameterTypes());
         if (!parameters.isEmpty() && !parameters.equals(List.of(long.class))) {
             throw new IllegalStateException(
                     method
                             + " is @WhileLeader, so it must take no parameter, or the fencing token as a long");
+        }
+        if (isAsync(bean, method)) {
+            throw new IllegalStateException(
+                    method
+                            + " is @WhileLeader and @Async, so it would outlast the leadership;"
+                            + " remove @Async, since the method gets its own thread");
         }
         Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);

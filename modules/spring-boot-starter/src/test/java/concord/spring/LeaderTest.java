@@ -8,22 +8,32 @@ import concord.core.Concord;
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Store;
+import concord.core.recipe.Claim;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.event.EventListener;
 import org.springframework.integration.leader.event.AbstractLeaderEvent;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.concurrent.ThreadPoolExecutorFactoryBean;
 
 /// The leader bean, its work and its events, in real applications.
@@ -144,6 +154,95 @@ class LeaderTest {
     void workThatFailsCostsTheLeadership() throws InterruptedException {
         var tokens = applications.start(IN_MEMORY, FailsOnce.class).getBean(FailsOnce.class).tokens;
         assertTrue(tokens.take() < tokens.take());
+    }
+
+    static class Stuck {
+        final AtomicInteger runs = new AtomicInteger();
+        final CompletableFuture<Boolean> mayReturn = new CompletableFuture<>();
+
+        @WhileLeader
+        void run() {
+            runs.incrementAndGet();
+            mayReturn.join(); // ignores interrupts
+        }
+    }
+
+    enum Ending {
+        REVOKED,
+        RESIGNED,
+        RESTARTED
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anInstanceStaysOutOfTheElectionUntilItsWorkHasReturned(Ending ending) {
+        var context = applications.start(IN_MEMORY + " concord.locks.ttl=1s", Stuck.class);
+        Stuck work = context.getBean(Stuck.class);
+        Store store = context.getBean(Store.class);
+        BooleanSupplier saysWhy =
+                () ->
+                        Applications.health(context, "concord", "details['notCampaigning']")
+                                .contains("work on [concord-leader shop]");
+        Await.until("the work", () -> work.runs.get() == 1);
+
+        switch (ending) {
+            case REVOKED -> Claim.list(store, "").forEach(it -> it.revoke(store));
+            case RESIGNED -> context.getBean(Leader.class).resign();
+            case RESTARTED -> {
+                context.stop();
+                context.start();
+            }
+        }
+        Await.until(
+                "a reason or a second run", () -> saysWhy.getAsBoolean() || work.runs.get() > 1);
+        assertEquals(1, work.runs.get());
+        Await.until("no candidate", () -> candidates(context) == 0);
+        assertEquals("UP", Applications.health(context, "concord", "status"));
+
+        work.mayReturn.complete(true);
+        Await.until("the next run", () -> work.runs.get() > 1);
+        assertFalse(saysWhy.getAsBoolean());
+    }
+
+    static class SecondName {
+        @Bean
+        @Primary
+        Work sameWork(Work work) {
+            return work;
+        }
+    }
+
+    @Test
+    void aBeanWithTwoNamesWorksOnceInEachLeadership() throws InterruptedException {
+        var context = applications.start(IN_MEMORY, Events.class, Work.class, SecondName.class);
+        var tokens = context.getBean(Work.class).tokens;
+        long first = tokens.take();
+        assertEquals("OnGrantedEvent shop true", context.getBean(Events.class).seen.take());
+        context.getBean(Leader.class).resign();
+        assertTrue(tokens.take() > first);
+    }
+
+    @EnableAsync
+    static class Detached {
+        @Async
+        @WhileLeader
+        void run() {}
+    }
+
+    @EnableAsync
+    static class PartlyAsync {
+        @WhileLeader
+        void run() {}
+
+        @Async
+        void other() {}
+    }
+
+    @Test
+    void workThatWouldLeaveItsThreadStopsTheStart() {
+        String said = applications.failure(IN_MEMORY, Detached.class);
+        assertTrue(said.contains("remove @Async"), said);
+        assertTrue(applications.start(IN_MEMORY, PartlyAsync.class).isRunning());
     }
 
     @Test
