@@ -91,7 +91,7 @@ class ActuatorTest {
     @Test
     void theEndpointListsMembersAndRefusesAnUnknownOne() {
         var writable =
-                exposed.withPropertyValues("management.endpoint.concord.access=unrestricted");
+                exposed.withPropertyValues("management.endpoint.concord.access=UNRESTRICTED");
         writable.run(context -> {
             MembersEndpoint endpoint = context.getBean(MembersEndpoint.class);
             assertEquals(
