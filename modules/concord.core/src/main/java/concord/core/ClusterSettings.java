@@ -80,8 +80,8 @@ public final class ClusterSettings {
     public static final Setting<String> SECRET =
             secret(
                     "cluster.secret",
-                    "The secret that all members share. With cluster.autopilot and without"
-                            + " raft.tls.*, it admits members and encrypts their traffic. It also"
+                    "The secret that all members share. Without raft.tls.cert,"
+                            + " it admits members and encrypts their traffic. It also"
                             + " signs multicast announcements.");
 
     /// `cluster.previous-secret`: the secret that is being replaced.

@@ -14,6 +14,7 @@ import concord.raft.bootstrap.Formation;
 import concord.raft.bootstrap.Participant;
 import concord.raft.commit.Router;
 import concord.raft.config.NetworkSettings;
+import concord.raft.config.OpenCluster;
 import concord.raft.config.RaftSettings;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
@@ -121,6 +122,7 @@ final class ClusterMode implements RaftMode {
                         this::clusterId,
                         network.tls(parts.surroundings, parts.observer::tlsLoaded),
                         Math.toIntExact(RatisConfiguration.messageMaxBytes(settings)));
+        new OpenCluster(settings, directory).start(links);
         Peer self = network.self().in(parts.identity.directory());
         bootstrap = new Bootstrap(formation(self, network), links, directory);
         participant = bootstrap.participant();

@@ -6,6 +6,7 @@ import concord.core.Consistency;
 import concord.core.log.QueuedLogger;
 import concord.raft.bootstrap.Bootstrap;
 import concord.raft.bootstrap.Waiting;
+import concord.raft.config.OpenCluster;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupFiles;
@@ -162,6 +163,9 @@ final class ClusterStart {
                             : "Added to cluster {0} by {1}.",
                     context.name(),
                     outcome.coordinator());
+        }
+        if (bootstrap.participant().joinsOpenCluster()) {
+            new OpenCluster(parts.settings, directory).join(context.links());
         }
         ClusterId joined = ClusterId.parse(outcome.cluster());
         directory.join(joined);

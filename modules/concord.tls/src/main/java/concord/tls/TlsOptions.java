@@ -44,7 +44,10 @@ public final class TlsOptions {
                         false,
                         "Without "
                                 + prefix
-                                + ".cert, whether to use TLS that authenticates nobody.");
+                                + ".cert, whether to use TLS that authenticates nobody."
+                                + (prefix.equals("raft.tls")
+                                        ? " With cluster.secret, it admits only members with the secret, and so closes an open cluster."
+                                        : ""));
         minVersion =
                 Setting.text(
                         prefix + ".min-version",

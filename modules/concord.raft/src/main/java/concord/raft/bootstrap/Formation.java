@@ -1,5 +1,6 @@
 package concord.raft.bootstrap;
 
+import concord.core.ClusterSettings;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Peer;
@@ -238,15 +239,16 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                     hasSeenCluster
                             ? "has seen it, so it waits and forms no other. If the cluster is gone for good, restart this member."
                             : "may only join it (cluster.join-only, or files in data.dir/aside), so it waits. If it should have data, check data.dir.";
-            return new Wait("No member of cluster " + name + " answers. This member " + why);
+            return new Wait(
+                    "No member of cluster "
+                            + name
+                            + " answers. This member "
+                            + why
+                            + silence(" ", others));
         }
         Map<String, Peer> fresh = new TreeMap<>(Map.of(self.id(), self));
         peers(others).forEach(it -> fresh.put(it.id(), it));
         if (fresh.size() < expected) {
-            String silent =
-                    autopilot && !others.silent().isEmpty()
-                            ? ". No answer from " + String.join("; ", others.silent())
-                            : "";
             return new Wait(
                     "Waiting for members to form cluster %s: %s expected, %s found: %s%s"
                             .formatted(
@@ -254,7 +256,7 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                                     expected,
                                     fresh.size(),
                                     String.join(", ", fresh.keySet()),
-                                    silent));
+                                    silence(". ", others)));
         }
         List<Peer> members = fresh.values().stream().limit(expected).toList();
         ClusterProposal own = new ClusterProposal(newId, self.id(), members);
@@ -268,6 +270,16 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                                 + name
                                 + ".")
                 : propose(own, others);
+    }
+
+    /// Why addresses do not answer. It is normal that a fixed member has not started yet, so only
+    /// failures that point to the secret are named for those.
+    private String silence(String separator, ProbeResults others) {
+        List<String> reasons =
+                others.silent().stream()
+                        .filter(it -> autopilot || it.contains(ClusterSettings.SECRET.name()))
+                        .toList();
+        return reasons.isEmpty() ? "" : separator + "No answer from " + String.join("; ", reasons);
     }
 
     private Stream<Peer> peers(ProbeResults others) {

@@ -43,6 +43,8 @@ public final class Participant {
     private boolean hasSeenCluster;
     private Duration unheard = Duration.ZERO;
 
+    private boolean joinsOpenCluster;
+
     /// Reads the stored agreement.
     ///
     /// @param notify sends a message that may be lost
@@ -218,6 +220,12 @@ public final class Participant {
             throw refusal("cannot join a leader of 0.1.0; upgrade the cluster first");
         }
         enter(Objects.requireNonNullElse(agreed, added));
+        joinsOpenCluster = invite.isOpen();
+    }
+
+    /// Whether this member has accepted the invitation of an open leader.
+    public synchronized boolean joinsOpenCluster() {
+        return joinsOpenCluster;
     }
 
     private ConcordException refusal(String why) {

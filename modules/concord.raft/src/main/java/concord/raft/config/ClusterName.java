@@ -43,7 +43,9 @@ public final class ClusterName {
                         .filter(it -> !it.id().equals(given.get(Settings.NODE_ID)))
                         .map(Peer::address)
                         .toList();
-        if (others.isEmpty() || given.get(ClusterSettings.AUTOPILOT)) { // whose TLS needs the name
+        if (others.isEmpty()
+                || given.get(ClusterSettings.AUTOPILOT)
+                || NetworkSettings.usesSecret(given)) { // whose TLS needs the name
             return given.get(Settings.CLUSTER_NAME);
         }
         Waiting waiting = new Waiting(given.get(ClusterSettings.OPEN_TIMEOUT));

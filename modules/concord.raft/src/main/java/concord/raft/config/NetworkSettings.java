@@ -104,6 +104,18 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 .toList();
     }
 
+    /// Whether TLS comes from the secret.
+    static boolean usesSecret(Settings settings) {
+        return !secrets(settings).isEmpty() && files(settings).isEmpty();
+    }
+
+    /// Whether no setting but the secret asks for TLS.
+    static boolean hasOnlySecret(Settings settings) {
+        return usesSecret(settings)
+                && !settings.get(ClusterSettings.AUTOPILOT)
+                && !settings.get(MutualTls.OPTIONS.selfSigned());
+    }
+
     private static Optional<TlsFiles> files(Settings settings) {
         return MemberFiles.of(
                 settings.get(ClusterSettings.TLS_CERT),
@@ -250,8 +262,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                 self.id(), () -> "", tls(surroundings, unobserved -> {}), INTRODUCTION_MAX_BYTES);
     }
 
-    /// The TLS configuration between members, or null for plaintext. A secret alone turns it on
-    /// only with the autopilot, since members of 0.1.0 have one for multicast and speak plaintext.
+    /// The TLS configuration between members, or null for plaintext.
     ///
     /// @param loaded receives the certificates, if they come from files
     public @Nullable PeerTls tls(Surroundings surroundings, Consumer<Certificates> loaded) {
@@ -266,10 +277,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
                     "raft.tls.client-cert would have no effect; set raft.tls.cert, raft.tls.key and raft.tls.ca too");
         }
         boolean isSelfSigned = settings.get(MutualTls.OPTIONS.selfSigned());
-        List<String> secrets =
-                isSelfSigned || settings.get(ClusterSettings.AUTOPILOT)
-                        ? secrets(settings)
-                        : List.of();
+        List<String> secrets = secrets(settings);
         if (secrets.isEmpty() && isSelfSigned) {
             secrets = List.of("known to everyone"); // encrypts, but keeps nobody out
         }

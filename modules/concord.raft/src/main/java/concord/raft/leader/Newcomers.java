@@ -81,7 +81,11 @@ public record Newcomers(ClusterContext context, CommonCapabilities common, LongS
         if (!other.isMember()) {
             Message invite =
                     new Message.Invite(
-                            context.id(), context.name(), membersAt, context.raft().term());
+                            context.id(),
+                            context.name(),
+                            membersAt,
+                            context.raft().term(),
+                            context.links().allowsPlaintext());
             MembershipReplies.await(
                     invite.send(context.links(), peer.address(), CALL_LIMIT),
                     CALL_LIMIT.plusSeconds(1),

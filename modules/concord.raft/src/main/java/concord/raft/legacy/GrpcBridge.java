@@ -65,7 +65,8 @@ public final class GrpcBridge implements AutoCloseable {
     }
 
     /// Connects to a member of 0.3.0. It blocks while classes load.
-    public FrameLink dial(String host, int port, FrameLink.Receiver receiver) {
+    public FrameLink dial(
+            String host, int port, @Nullable PeerTls tls, FrameLink.Receiver receiver) {
         NettyChannelBuilder channel =
                 NettyChannelBuilder.forAddress(host, port)
                         .proxyDetector(ignored -> null)
@@ -76,7 +77,6 @@ public final class GrpcBridge implements AutoCloseable {
                         // A fixed window spares the ping that gRPC sends to size it after replies.
                         .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                         .maxInboundMessageSize(sockets.messageMaxBytes());
-        PeerTls tls = sockets.tls();
         channel = tls == null ? channel.usePlaintext() : channel.sslContext(context(tls));
         return GrpcLink.over(channel.build(), sockets.loop(), receiver);
     }

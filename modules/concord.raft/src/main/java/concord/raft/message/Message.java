@@ -22,7 +22,10 @@ public sealed interface Message {
     record Withdraw(ClusterProposal proposal) implements Forming {}
 
     /// Tells a new member which cluster to join; see [ClusterProposal].
-    record Invite(String cluster, String name, long joinedAt, long term) implements Forming {}
+    ///
+    /// @param isOpen whether the leader speaks plaintext although it has a secret
+    record Invite(String cluster, String name, long joinedAt, long term, boolean isOpen)
+            implements Forming {}
 
     /// Asks a restored member for its state.
     ///

@@ -25,12 +25,15 @@ public final class MessageCodec {
                 switch (message) {
                     case Message.Agree it -> it.proposal().json().put("do", "agree");
                     case Message.Withdraw it -> it.proposal().json().put("do", "forget");
-                    case Message.Invite it ->
-                            verb("join")
-                                    .put("cluster", it.cluster())
-                                    .put("name", it.name())
-                                    .put("joinedAt", it.joinedAt())
-                                    .put("term", it.term());
+                    case Message.Invite it -> {
+                        ObjectNode join =
+                                verb("join")
+                                        .put("cluster", it.cluster())
+                                        .put("name", it.name())
+                                        .put("joinedAt", it.joinedAt())
+                                        .put("term", it.term());
+                        yield it.isOpen() ? join.put("open", true) : join;
+                    }
                     case Message.Restored it ->
                             it.sender().json().put("do", "reunite").put("enters", it.enters());
                     case Message.Move it -> verb("move").put("address", it.address().toString());
@@ -97,7 +100,8 @@ public final class MessageCodec {
                                     text.apply("cluster"),
                                     text.apply("name"),
                                     json.path("joinedAt").asLong(ClusterProposal.UNKNOWN),
-                                    json.path("term").asLong());
+                                    json.path("term").asLong(),
+                                    json.path("open").asBoolean());
                     case "reunite" ->
                             new Message.Restored(RestoreState.read(json), text.apply("enters"));
                     case "move" -> new Message.Move(address(json.path("address")));

@@ -5,6 +5,7 @@ import concord.raft.wire.FrameLink;
 import concord.raft.wire.FrameReader;
 import concord.raft.wire.Greeting;
 import concord.raft.wire.Pipe;
+import concord.raft.wire.Sockets;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// A link to another member that holds its frames until that member has greeted.
+///
+/// If plaintext [is allowed][Links#allowPlaintext], it tries that and then TLS. It never goes from
+/// TLS to plaintext.
 final class Dial implements FrameLink, Greeting.Outcome {
 
     private final Links links;
@@ -20,6 +24,7 @@ final class Dial implements FrameLink, Greeting.Outcome {
     private final Receiver receiver;
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Frame> held = new ArrayList<>();
+    private volatile Sockets sockets;
     private volatile @Nullable FrameLink link;
     private volatile @Nullable Pipe pipe;
     private volatile boolean isClosed;
@@ -28,12 +33,26 @@ final class Dial implements FrameLink, Greeting.Outcome {
         this.links = links;
         this.to = to;
         this.receiver = receiver;
+        this.sockets = links.allowsPlaintext() ? links.sockets.plaintext() : links.sockets;
     }
 
     static FrameLink start(Links links, Endpoint to, Receiver receiver) {
         Dial dial = new Dial(links, to, receiver);
-        dial.pipe = Greeting.call(links.sockets, to.host(), to.port(), dial);
+        dial.call();
         return dial;
+    }
+
+    /// Holds the lock, since the first attempt may fail before its pipe is stored.
+    private void call() {
+        lock.lock();
+        try {
+            pipe = Greeting.call(sockets, to.host(), to.port(), this);
+        } finally {
+            lock.unlock();
+        }
+        if (isClosed) {
+            close("the connection is closed");
+        }
     }
 
     @Override
@@ -95,7 +114,7 @@ final class Dial implements FrameLink, Greeting.Outcome {
                 .helpers()
                 .execute(() -> {
                     try {
-                        use(links.bridge().dial(to.host(), to.port(), receiver));
+                        use(links.bridge().dial(to.host(), to.port(), sockets.tls(), receiver));
                     } catch (RuntimeException e) {
                         links.loop().execute(() -> failed(PeerService.reason(e)));
                     }
@@ -111,7 +130,12 @@ final class Dial implements FrameLink, Greeting.Outcome {
 
     @Override
     public void failed(String why) {
-        isClosed = true;
-        receiver.closed(why);
+        if (!isClosed && sockets.tls() == null && links.hasTls()) {
+            sockets = links.sockets;
+            call();
+        } else {
+            isClosed = true;
+            receiver.closed(why);
+        }
     }
 }

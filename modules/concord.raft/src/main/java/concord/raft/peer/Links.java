@@ -63,6 +63,7 @@ public final class Links implements AutoCloseable {
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
     private final AtomicBoolean isTicking = new AtomicBoolean();
     private volatile long patienceSeconds = 1;
+    private volatile boolean allowsPlaintext;
     private volatile boolean closed;
     private @Nullable GrpcBridge bridge;
 
@@ -73,7 +74,22 @@ public final class Links implements AutoCloseable {
             String node, Supplier<String> cluster, @Nullable PeerTls tls, int messageMaxBytes) {
         this.node = node;
         this.cluster = cluster;
-        this.sockets = new Sockets(new NetworkLoop(), tls, messageMaxBytes);
+        this.sockets = new Sockets(new NetworkLoop(), tls, messageMaxBytes, this::allowsPlaintext);
+    }
+
+    /// Whether this member can speak TLS.
+    public boolean hasTls() {
+        return sockets.tls() != null;
+    }
+
+    /// Lets a member with TLS accept plaintext too, and try it first on its own connections.
+    public void allowPlaintext() {
+        allowsPlaintext = true;
+    }
+
+    /// Whether [#allowPlaintext] was called.
+    public boolean allowsPlaintext() {
+        return allowsPlaintext;
     }
 
     /// The thread of these connections.

@@ -11,6 +11,7 @@ import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
 import concord.raft.apply.SkippedEntries;
 import concord.raft.config.NetworkSettings;
+import concord.raft.config.OpenCluster;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.GroupReplacement;
 import concord.raft.disk.Identity;
@@ -136,6 +137,9 @@ public final class ClusterRecovery {
                         ? new NetworkSettings(settings, Optional.empty(), known)
                         : NetworkSettings.of(settings);
         try (Links links = network.links(surroundings)) {
+            if (new OpenCluster(settings, directory).isOpen()) {
+                links.allowPlaintext();
+            }
             SurvivorProbe survivors =
                     new SurvivorProbe(links, settings.get(Settings.CLUSTER_NAME), old);
             Collection<Peer> peers = peers(members, network);

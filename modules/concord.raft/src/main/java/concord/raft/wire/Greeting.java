@@ -110,7 +110,8 @@ public final class Greeting implements Pipe.Reader {
         stopTimer.run();
         outcome.failed(
                 why.equals(Pipe.CLOSED) || why.contains("reset")
-                        ? why + " before its greeting; check that both members use TLS, or neither"
+                        ? why
+                                + " before its greeting; check that both members use TLS, or neither (cluster.secret, raft.tls.*)"
                         : why);
     }
 }

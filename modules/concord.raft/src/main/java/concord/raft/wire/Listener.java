@@ -78,7 +78,7 @@ public final class Listener implements NetworkLoop.Selectable {
                 makeRoom(ungreeted, MAX_UNGREETED);
                 Pipe pipe = Greeting.await(sockets, new Admission());
                 ungreeted.add(pipe);
-                pipe.accept(socket);
+                pipe.accept(socket, sockets.allowsPlaintext().getAsBoolean());
             }
         } catch (IOException | RuntimeException | Error e) {
             retryLater(key, e);

@@ -51,6 +51,7 @@ public final class Pipe implements NetworkLoop.Selectable {
     private Reader reader;
     private @Nullable SelectionKey key;
     private @Nullable TlsLayer tls;
+    private boolean allowsPlaintext;
     private boolean isOpen;
     private boolean isPaused;
     private boolean isWatched;
@@ -101,7 +102,10 @@ public final class Pipe implements NetworkLoop.Selectable {
 
     /// Takes over an accepted socket. TLS begins only once the other side has shown that it speaks
     /// it.
-    void accept(SocketChannel accepted) {
+    ///
+    /// @param allowsPlaintext whether the other side may do without
+    void accept(SocketChannel accepted, boolean allowsPlaintext) {
+        this.allowsPlaintext = allowsPlaintext;
         socket = accepted;
         attempt(() -> {
             register(accepted);
@@ -150,7 +154,11 @@ public final class Pipe implements NetworkLoop.Selectable {
     private void awaitTls(SocketChannel accepted) throws IOException {
         ByteBuffer first = loop.buffer().limit(1);
         int count = accepted.read(first);
-        if (count < 0 || (count > 0 && first.get(0) != TlsLayer.HANDSHAKE_RECORD)) {
+        boolean isPlaintext = count > 0 && first.get(0) != TlsLayer.HANDSHAKE_RECORD;
+        if (isPlaintext && allowsPlaintext) {
+            deliver(first);
+            begin(null);
+        } else if (isPlaintext || count < 0) {
             end("the other side does not use TLS");
         } else if (count > 0) {
             waitFor(0);

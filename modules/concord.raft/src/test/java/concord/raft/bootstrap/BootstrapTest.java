@@ -74,7 +74,7 @@ class BootstrapTest {
             Durable.await(() -> !Files.exists(directory.resolve("formation")));
             Durable.await(() -> steps.stream().anyMatch(BootstrapTest::forgets));
 
-            bootstrap.participant().join("n2", new Message.Invite(FORMED, "test", 10, 0));
+            bootstrap.participant().join("n2", new Message.Invite(FORMED, "test", 10, 0, false));
 
             assertEquals(FORMED, coming.join().cluster());
             assertEquals(

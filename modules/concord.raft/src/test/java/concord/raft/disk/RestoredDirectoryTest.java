@@ -2,6 +2,7 @@ package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import concord.core.Settings;
 import concord.core.spi.Image;
 import concord.core.spi.Position;
 import concord.raft.config.ClusterSecrets;
+import concord.raft.config.OpenCluster;
 import concord.raft.peer.MemberList;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,6 +62,16 @@ class RestoredDirectoryTest {
             assertThrows(
                     ConcordException.OpenFailed.class,
                     () -> ClusterSecrets.checked(given, directory));
+        }
+    }
+
+    @Test
+    void aRestoredClusterUsesItsSecret() throws IOException {
+        restore("a@127.0.0.1:1,b@127.0.0.1:2", () -> {});
+        Settings given =
+                settings().toBuilder().set(ClusterSettings.SECRET, "7c41e0b95ad2486f93b1").build();
+        try (DataDirectory directory = DataDirectory.open(root, "a", "concord")) {
+            assertFalse(new OpenCluster(given, directory).isOpen());
         }
     }
 

@@ -37,7 +37,7 @@ class MessageCodecTest {
         pin(new Message.Agree(PROPOSAL), PROPOSED + "'do':'agree'}");
         pin(new Message.Withdraw(PROPOSAL), PROPOSED + "'do':'forget'}");
         pin(
-                new Message.Invite("c", "n", 7, 2),
+                new Message.Invite("c", "n", 7, 2, false),
                 "{'do':'join','cluster':'c','name':'n','joinedAt':7,'term':2}");
         pin(new Message.Restored(STATE, "c"), RESTORED + "'do':'reunite','enters':'c'}");
         pin(new Message.Move(ADDRESS), "{'do':'move','address':'host:7000'}");
@@ -85,7 +85,7 @@ class MessageCodecTest {
     @Test
     void anOlderInvitationLacksItsPosition() {
         assertEquals(
-                Optional.of(new Message.Invite("c", "n", ClusterProposal.UNKNOWN, 0)),
+                Optional.of(new Message.Invite("c", "n", ClusterProposal.UNKNOWN, 0, false)),
                 MessageCodec.message(bytes("{'do':'join','cluster':'c','name':'n'}")));
     }
 

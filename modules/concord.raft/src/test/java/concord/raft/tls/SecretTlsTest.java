@@ -125,16 +125,6 @@ class SecretTlsTest {
         }
     }
 
-    /// Members of 0.1.0 have a secret for multicast only.
-    @Test
-    void withoutTheAutopilotAMemberWithASecretSpeaksPlaintext() {
-        Settings settings =
-                settings(0, Map.of("cluster.secret", OLD, "cluster.autopilot", "false"));
-        try (Concord _ = Concord.open(settings)) {
-            assertEquals("n0", greetInPlaintext().node());
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "::", "192.0.2.1"})
     void theAutopilotOffLoopbackNeedsASecret(String host) {

@@ -1,0 +1,91 @@
+package concord.raft.config;
+
+import concord.core.Settings;
+import concord.core.log.QueuedLogger;
+import concord.raft.disk.DataDirectory;
+import concord.raft.disk.RestoredDirectory;
+import concord.raft.disk.StoredMembership;
+import concord.raft.disk.TlsNote;
+import concord.raft.message.ClusterId;
+import concord.raft.peer.Links;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
+
+/// Decides whether a fixed member with `cluster.secret` is *open*: whether it also speaks
+/// plaintext, because its cluster has run without the secret. Up to 0.4.0, fixed members ignored
+/// it.
+///
+/// Only the member's own directory opens it, or the invitation of a leader that has proved the
+/// secret. A failed handshake never does (ADR 38).
+public record OpenCluster(Settings settings, DataDirectory directory) {
+
+    private static final System.Logger LOG = QueuedLogger.named("concord.raft");
+
+    /// Whether the settings and the directory are those of an open member.
+    public boolean isOpen() throws IOException {
+        return NetworkSettings.hasOnlySecret(settings) && !note().isSet() && hasOthers();
+    }
+
+    /// Opens the links of an open member, or records that it is closed. Call it before they are
+    /// used.
+    public void start(Links links) throws IOException {
+        if (isOpen()) {
+            open(links);
+        } else if (links.hasTls()) {
+            note().set(true);
+        } else if (note().isSet() && hasOthers()) {
+            LOG.log(
+                    Level.WARNING,
+                    "INSECURE: this member has used TLS between members, but now has neither"
+                            + " cluster.secret nor raft.tls.*. Its Raft port admits anyone, and members"
+                            + " with TLS refuse it. Restore the setting.");
+        } else {
+            note().set(false);
+        }
+    }
+
+    /// Opens a new member that an open leader has invited, unless its settings require TLS. It
+    /// could otherwise not reach the members that do not use the secret.
+    public void join(Links links) throws IOException {
+        if (NetworkSettings.hasOnlySecret(settings)) {
+            note().set(false);
+            open(links);
+        }
+    }
+
+    private static void open(Links links) {
+        links.allowPlaintext();
+        LOG.log(
+                Level.WARNING,
+                "INSECURE: this cluster is open. It has run without using cluster.secret, so this"
+                        + " member still speaks plaintext, and anyone who can reach its Raft port can"
+                        + " read and write all data. To close it, run a release after 0.4.0 with the same"
+                        + " secret on all members, and then restart one at a time with"
+                        + " raft.tls.self-signed=true. See 'Closing an open cluster' in docs/tls.md.");
+    }
+
+    /// A member that is new, restored, recovered or alone has nobody to stay compatible with.
+    private boolean hasOthers() throws IOException {
+        Optional<ClusterId> cluster = directory.cluster();
+        if (cluster.isEmpty() || RestoredDirectory.awaitsId(directory)) {
+            return false;
+        }
+        String self = settings.get(Settings.NODE_ID);
+        Optional<RaftConfiguration> stored =
+                StoredMembership.members(directory.group(cluster.get()));
+        if (stored.isEmpty()) {
+            return directory.formation().filter(it -> !it.others(self).isEmpty()).isPresent();
+        }
+        return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                .flatMap(role -> stored.get().getAllPeers(role).stream())
+                .anyMatch(it -> !it.getId().toString().equals(self));
+    }
+
+    private TlsNote note() {
+        return new TlsNote(directory);
+    }
+}
