@@ -6,6 +6,7 @@ import concord.core.machine.BackupFormat;
 import concord.core.machine.StoreMachine;
 import concord.core.member.LocalMember;
 import concord.core.member.Release;
+import concord.core.member.UnusedSettings;
 import concord.core.observe.LogObserver;
 import concord.core.observe.Observers;
 import concord.core.spi.Arrival;
@@ -147,6 +148,7 @@ public final class Concord implements AutoCloseable {
     public static Concord open(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
         EngineProvider provider = durableEngine();
+        UnusedSettings.report(settings, settings.names());
         Supplier<Concord> attempt =
                 () ->
                         open(
@@ -229,6 +231,7 @@ public final class Concord implements AutoCloseable {
     /// Opens an in-memory member with additional observers.
     public static Concord inMemory(
             Settings settings, List<Observer> observers, Surroundings surroundings) {
+        UnusedSettings.report(settings, settings.names());
         return closingOnFailure(
                 observers,
                 () ->

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -314,6 +315,11 @@ public final class Settings {
     /// Returns whether a setting was given a value, even its default.
     public boolean isSet(Setting<?> setting) {
         return values.containsKey(setting.name());
+    }
+
+    /// The names of the settings that were given a value.
+    Set<String> names() {
+        return values.keySet();
     }
 
     /// Warns of empty text that turns TLS or the cluster off. An unset variable in a script or a

@@ -94,11 +94,10 @@ public final class SettingOptions {
         return ConfigurationFile.find(named(spec), environment, directory);
     }
 
-    /// Returns a warning for each file and setting of an invocation that has no effect.
-    public List<String> warnings(CommandSpec spec, Settings settings) {
+    /// Returns a warning for each file and variable of an invocation that has no effect.
+    public List<String> warnings(CommandSpec spec) {
         List<String> warnings =
                 new ArrayList<>(ConfigurationFile.warnings(named(spec), environment, directory));
-        warnings.addAll(UnusedSettings.warnings(known, settings));
         warnings.addAll(Configuration.emptyVariables(known, environment));
         return warnings;
     }

@@ -54,7 +54,7 @@ public final class StartCommand implements Callable<Integer> {
             return foreground.refuse(e);
         }
         try (Log _ = Log.open(settings, terminal.err())) {
-            for (String warning : options.warnings(spec, settings)) {
+            for (String warning : options.warnings(spec)) {
                 System.getLogger("concord").log(System.Logger.Level.WARNING, warning);
             }
             return foreground.run(settings, options.file(spec));
