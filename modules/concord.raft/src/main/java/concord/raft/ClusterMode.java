@@ -57,6 +57,7 @@ import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
 import concord.raft.server.RaftMember;
 import concord.raft.server.RatisConfiguration;
+import concord.raft.wire.PeerCall;
 import concord.raft.wire.RaftOpening;
 import java.io.IOException;
 import java.time.Duration;
@@ -243,12 +244,12 @@ final class ClusterMode implements RaftMode {
                 parts.node, raft.cluster(), member, witness.introduceTo(member).encoded());
     }
 
-    private Optional<String> objection(RaftOpening said) {
+    private Optional<String> objection(PeerCall call, RaftOpening said) {
         if (!said.to().equals(parts.node)) {
             return Optional.of("this is " + parts.node + ", not " + said.to());
         }
         return !context.id().isEmpty() && said.cluster().equals(context.id())
-                ? witness.objection(said.from(), Introduction.read(said.introduction()))
+                ? witness.objection(call, said.from(), Introduction.read(said.introduction()))
                 : Optional.of(parts.node + " is not in that cluster");
     }
 

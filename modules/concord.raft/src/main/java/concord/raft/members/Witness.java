@@ -12,6 +12,7 @@ import concord.raft.message.Lineage;
 import concord.raft.message.Sighting;
 import concord.raft.net.Followers;
 import concord.raft.peer.Peer;
+import concord.raft.wire.PeerCall;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,12 +63,17 @@ public final class Witness {
     }
 
     /// Why a Raft call must not be served, if it must not.
-    public Optional<String> objection(String from, Introduction said) {
+    ///
+    /// A busy leader's introduction is often out of date when it arrives. A candidate commits
+    /// nothing, so it gets no vote while it shows less than it was seen with.
+    public Optional<String> objection(PeerCall call, String from, Introduction said) {
         judge(from, said);
+        Sighting known = identity.sighting(from);
         if (!context.self().matches(said.directory())) {
             return Optional.of(
                     "this is another directory than that of the member " + context.self().id());
-        } else if (said.sender().lacks(identity.sighting(from))) {
+        } else if (said.sender().lacks(known)
+                || (call == PeerCall.VOTE && said.sender().isBehind(known))) {
             return Optional.of(from + " runs on a copy from the past");
         }
         return Optional.ofNullable(finding.get());
@@ -79,7 +85,8 @@ public final class Witness {
             return;
         }
         LogCheck.End own = end.get();
-        if (identity.lineage().lacks(said.sighting())) {
+        Lineage lineage = identity.lineage();
+        if (lineage.lacks(said.sighting()) || lineage.isBehind(said.sighting())) {
             refuse(from + " has met this member in a later state");
         } else if (own.index() < said.acknowledged() && own.term() <= said.term()) {
             // Only a later leader can have had the entries replaced.

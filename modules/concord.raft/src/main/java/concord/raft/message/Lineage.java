@@ -75,6 +75,12 @@ public record Lineage(String directory, long number, List<Run> runs) {
         return run.token != seen.token() || (age > 0 && run.index < seen.index());
     }
 
+    /// Whether the current run was seen at a later entry. In a member's own lineage, that shows a
+    /// machine that was reverted with its memory. That of another may just have arrived late.
+    public boolean isBehind(Sighting seen) {
+        return sighting().isOfRun(seen) && sighting().index() < seen.index();
+    }
+
     /// The stored form and the wire form.
     public ObjectNode json() {
         ObjectNode json = Json.object().put("directory", directory).put("number", number);

@@ -447,7 +447,10 @@ final class Appender extends LogAppenderBase {
 
     private void take(AppendReply reply) {
         FollowerInfo follower = getFollower();
-        follower.updateLastRpcResponseTime();
+        boolean counts = !isAhead(reply);
+        if (counts) {
+            follower.updateLastRpcResponseTime();
+        }
         isAnswering = true;
         isProbing = false;
         isActive |= reply.call() > lastPassiveCall;
@@ -459,7 +462,7 @@ final class Appender extends LogAppenderBase {
                 }
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.match(), reply.commit());
-                if (follower.updateMatchIndex(match) && !isLearner()) {
+                if (counts && follower.updateMatchIndex(match) && !isLearner()) {
                     notices.entriesAcknowledged(System.nanoTime());
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
@@ -478,6 +481,13 @@ final class Appender extends LogAppenderBase {
             }
         }
         advance();
+    }
+
+    /// Whether the follower knows of a commit that this leader should have made, and has not.
+    /// Either there is a later leader, or this machine was reverted with its memory (ADR 31). The
+    /// follower then has other entries under the same term and indexes, and cannot tell them apart.
+    private boolean isAhead(AppendReply reply) {
+        return reply.commit() >= begunAt && reply.commit() > getRaftLog().getLastCommittedIndex();
     }
 
     private void rewind(long next) {

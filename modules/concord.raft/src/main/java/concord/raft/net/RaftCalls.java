@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
@@ -33,7 +33,7 @@ public final class RaftCalls {
 
     private static final int TURN_SECONDS = 5;
 
-    private final Function<RaftOpening, Optional<String>> objection;
+    private final BiFunction<PeerCall, RaftOpening, Optional<String>> objection;
     private final AppendReceiver appends;
     private final SnapshotReceiver snapshots;
     private final Runnable stir;
@@ -44,7 +44,7 @@ public final class RaftCalls {
     /// @param objection gives the reason to refuse a stream, if there is one
     /// @param stir called when a request may have to wait for the disk
     public RaftCalls(
-            Function<RaftOpening, Optional<String>> objection,
+            BiFunction<PeerCall, RaftOpening, Optional<String>> objection,
             AppendReceiver appends,
             SnapshotReceiver snapshots,
             Runnable stir) {
@@ -80,7 +80,7 @@ public final class RaftCalls {
                     case STAND -> message -> caller.reply(stand(ratis, opening, message));
                     default -> throw new IllegalArgumentException(stream + " is no call of Raft");
                 };
-        return new Guarded(opening, receiver);
+        return new Guarded(stream, opening, receiver);
     }
 
     /// A transfer of leadership begins an election without a timeout.
@@ -106,11 +106,13 @@ public final class RaftCalls {
 
     private final class Guarded implements Receiver {
 
+        private final PeerCall stream;
         private final RaftOpening opening;
         private final Receiver receiver;
         private boolean isAdmitted;
 
-        Guarded(RaftOpening opening, Receiver receiver) {
+        Guarded(PeerCall stream, RaftOpening opening, Receiver receiver) {
+            this.stream = stream;
             this.opening = opening;
             this.receiver = receiver;
         }
@@ -130,7 +132,7 @@ public final class RaftCalls {
 
         @Override
         public void receive(byte[] message) throws IOException {
-            Optional<String> why = isAdmitted ? Optional.empty() : objection.apply(opening);
+            Optional<String> why = isAdmitted ? Optional.empty() : objection.apply(stream, opening);
             stir.run();
             if (why.isPresent()) {
                 throw new IOException(why.get());

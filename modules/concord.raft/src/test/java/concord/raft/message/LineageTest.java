@@ -26,6 +26,13 @@ class LineageTest {
     }
 
     @Test
+    void aRunIsBehindOnlyItsOwnLaterEntries() {
+        assertTrue(first.isBehind(first.reaching(11).sighting()));
+        assertFalse(first.isBehind(first.sighting()));
+        assertFalse(first.next(2, 11).isBehind(first.reaching(11).sighting()));
+    }
+
+    @Test
     void aCopyLacksALaterRunHoweverOftenItStarts() {
         Sighting original = first.next(2, 10).sighting();
         assertTrue(first.lacks(original));

@@ -28,7 +28,7 @@ class RaftCallsTest {
     private final Semaphore mayReturn = new Semaphore(0);
     private final RaftCalls calls =
             new RaftCalls(
-                    it -> Optional.of("a copy").filter(_ -> it.from().equals("copy")),
+                    (_, it) -> Optional.of("a copy").filter(_ -> it.from().equals("copy")),
                     new AppendReceiver(() -> -1, _ -> {}, Runnable::run, () -> {}),
                     new SnapshotReceiver(Path.of("unused"), DiskReserve.of(Settings.defaults())),
                     () -> {});

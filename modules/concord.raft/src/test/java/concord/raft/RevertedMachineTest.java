@@ -1,0 +1,116 @@
+package concord.raft;
+
+import static concord.core.spi.Machine.FIRST_FORMAT;
+import static concord.raft.Hidden.field;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Role;
+import concord.raft.disk.Identity;
+import concord.raft.members.Witness;
+import concord.raft.net.RaftCalls;
+import concord.raft.net.StandIn;
+import concord.raft.peer.PeerService;
+import concord.raft.wire.PeerCall;
+import concord.raft.wire.RaftOpening;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.DirectLog;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A machine is reverted with its memory. No process can go back, so the tests give the other
+/// members what they would have kept of the time that it has lost.
+@Tag("long")
+@Timeout(120)
+class RevertedMachineTest {
+
+    private static final int LOST_ENTRIES = 20;
+
+    private Engines members;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        var patient = Map.of("raft.election-timeout", "2s");
+        members = new Engines(directory, 3, Map.of("n1", patient, "n2", patient, "n3", patient));
+        members.open(Map.of("n1", FIRST_FORMAT, "n2", FIRST_FORMAT, "n3", FIRST_FORMAT));
+        members.of("n1").cluster().transfer("n1");
+        members.add("n1", FIRST_FORMAT, 1);
+    }
+
+    @AfterEach
+    void close() {
+        members.close();
+    }
+
+    @Test
+    void aFollowerGetsNoVoteAndStops() {
+        var witness = (Witness) field(members.of("n2"), "mode", "witness");
+        String cluster = division("n2").getGroup().getGroupId().getUuid().toString();
+        var opening = new RaftOpening("n2", cluster, "n3", witness.introduceTo("n3").encoded());
+        rememberLater("n3", "n2");
+
+        var calls = (RaftCalls) field(members.of("n3"), "mode", "calls");
+        var vote =
+                calls.open(PeerCall.VOTE, opening, StandIn.of(PeerService.Caller.class, _ -> null));
+        String why = assertThrows(IOException.class, () -> vote.receive(new byte[0])).toString();
+        assertTrue(why.contains("n2 runs on a copy from the past"), why);
+        assertStops("n2");
+        members.add("n3", FIRST_FORMAT, 1);
+    }
+
+    @Test
+    void aLeaderCommitsNothingOverItsLostEntriesAndStops() throws IOException {
+        long last = division("n1").getRaftLog().getNextIndex() - 1;
+        commitMore(division("n2"), last);
+        commitMore(division("n3"), last);
+
+        var write = new Tally.Add(FIRST_FORMAT, 2);
+        members.of("n1").propose(write, 0);
+        assertThrows(TimeoutException.class, () -> write.answer().get(1500, TimeUnit.MILLISECONDS));
+
+        rememberLater("n2", "n1");
+        rememberLater("n3", "n1");
+        assertStops("n1");
+        assertThrows(CompletionException.class, write.answer()::join);
+    }
+
+    /// Repeats the last entry, which has no effect a second time.
+    private static void commitMore(RaftServer.Division follower, long last) throws IOException {
+        RaftLog log = follower.getRaftLog();
+        Durable.await(() -> log.getLastCommittedIndex() == last);
+        for (int i = 1; i <= LOST_ENTRIES; i++) {
+            log.appendEntry(log.get(last).toBuilder().setIndex(last + i).build()).join();
+        }
+        DirectLog.commit(follower, last + LOST_ENTRIES);
+    }
+
+    private void rememberLater(String witness, String reverted) {
+        Identity its = identity(reverted);
+        identity(witness).met(reverted, its.lineage().reaching(its.index() + LOST_ENTRIES));
+    }
+
+    private void assertStops(String id) {
+        Durable.await(() -> members.of(id).status().role() == Role.STOPPED);
+        String why = members.of(id).status().problem().orElseThrow();
+        assertTrue(why.contains("has met this member in a later state"), why);
+    }
+
+    private Identity identity(String id) {
+        return (Identity) field(members.of(id), "parts", "identity");
+    }
+
+    private RaftServer.Division division(String id) {
+        return (RaftServer.Division) field(members.of(id), "mode", "raft", "division");
+    }
+}
