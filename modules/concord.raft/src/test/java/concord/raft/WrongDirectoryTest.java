@@ -1,6 +1,7 @@
 package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.raft.disk.RepairAdvice;
 import concord.raft.message.Json;
 import concord.testkit.FreePorts;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -33,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// One of three members starts with a directory that is not the one it left.
+/// Members start with directories that are not the ones they left.
 @Tag("long")
 @Timeout(120)
 class WrongDirectoryTest {
@@ -112,6 +115,46 @@ class WrongDirectoryTest {
         assertRefusedBeside("n2", "n3", "n3 has met this member in a later state");
         start("n1");
         assertEquals(3, get("n3"));
+    }
+
+    /// The steps of "Restoring all volumes" in docs/recovery.md.
+    @Test
+    void eitherHistoryCanBeKeptAfterAllVolumesWereRestored() throws IOException {
+        start("n1", "n2", "n3");
+        put("n1", 1);
+        assertEquals(1, get("n2"));
+        Path first = copy("n1");
+        Path second = copy("n2");
+        put("n3", 2);
+        long index = member("n3").status().commitIndex();
+        Durable.await(() -> hasSeen("n3", "n1", index) && hasSeen("n3", "n2", index));
+        stop("n3", "n2", "n1");
+        Directories.putBack(first, data("n1"));
+        Directories.putBack(second, data("n2"));
+        start("n1", "n2");
+        put("n1", 3);
+
+        start("n3");
+        for (String id : List.of("n1", "n2")) {
+            assertStops(CompletableFuture.completedFuture(member(id)), RepairAdvice.ONLY_COPY);
+            Settings own = settings(id, "n1", "n2", "n3");
+            var refusal = assertThrows(ConcordException.OpenFailed.class, () -> Concord.open(own));
+            assertFalse(RepairAdvice.isRefusal(refusal), "the autopilot would set it aside");
+            assertTrue(refusal.toString().contains("Keep it"), refusal.toString());
+        }
+
+        goOnWith("n3");
+        assertEquals(2, get("n3"));
+        goOnWith("n1");
+        rebuild("n2", "n1");
+        assertEquals(3, get("n2"));
+    }
+
+    private void goOnWith(String id) throws IOException {
+        stopAll();
+        Files.deleteIfExists(data(id).resolve("diverged"));
+        Concord.recover(settings(id, "n1", "n2", "n3"), Set.of("*"));
+        start(id);
     }
 
     /// It knows that at once, long before it has stored anything about the follower.

@@ -46,6 +46,9 @@ public record RefusalMark(Path root) {
         Path mark = root.resolve(FILE);
         if (Files.exists(mark)) {
             String why = new String(Files.readAllBytes(mark), StandardCharsets.UTF_8).strip();
+            if (why.contains(RepairAdvice.ONLY_COPY)) {
+                throw RepairAdvice.refusal("this member was stopped because " + why + ". ");
+            }
             throw RepairAdvice.refusal(
                     "this member was stopped because %s. It must not serve again. %s. Only if no other copy is left, delete %s to use this data anyway"
                             .formatted(

@@ -26,6 +26,21 @@ public final class RepairAdvice {
     public static final String ONLY_COPY =
             "this data.dir may hold the only copy of acknowledged writes";
 
+    private static final String PROCEDURE = "\"Restoring all volumes\" in the manual";
+
+    /// The warning for a copy that may or may not have a history of its own.
+    public static final String IF_SEVERAL =
+            "If several members were put back, it may hold the only copy of some writes: then keep it, and follow "
+                    + PROCEDURE;
+
+    private static final String CHOOSE =
+            "Keep it, and choose between its history and that of the others. To go on with this one,"
+                    + " stop all members, delete the file '"
+                    + RefusalMark.FILE
+                    + "' in this data.dir, and run concord cluster recover here (see "
+                    + PROCEDURE
+                    + "). To give it up, move data.dir aside and rebuild this member";
+
     /// The cause of every refusal that an empty directory ends.
     private static final class BadDirectory extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -41,7 +56,7 @@ public final class RepairAdvice {
     ///
     /// @param finding what is wrong, ready to be followed by the instructions
     public static ConcordException.OpenFailed refusal(String finding) {
-        return refusal(finding + REBUILD, null);
+        return refusal(finding + (finding.contains(ONLY_COPY) ? CHOOSE : REBUILD), null);
     }
 
     /// The refusal of a bad directory, with instructions of its own.

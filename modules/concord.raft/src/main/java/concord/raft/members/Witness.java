@@ -15,6 +15,7 @@ import concord.raft.peer.Peer;
 import concord.raft.wire.PeerCall;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -34,6 +35,9 @@ public final class Witness {
     private final Supplier<LogCheck.End> end;
     private final LongPredicate precedesJoin;
     private final AtomicReference<@Nullable String> finding = new AtomicReference<>();
+
+    /// See [Lineage#endOfCopy].
+    private final AtomicLong endOfCopy = new AtomicLong(Long.MAX_VALUE);
 
     /// @param end this member's last synced entry, and then its term
     /// @param precedesJoin whether a log index is from before this member was added
@@ -87,6 +91,8 @@ public final class Witness {
         LogCheck.End own = end.get();
         Lineage lineage = identity.lineage();
         if (lineage.lacks(said.sighting()) || lineage.isBehind(said.sighting())) {
+            lineage.endOfCopy(said.sighting())
+                    .ifPresent(it -> endOfCopy.accumulateAndGet(it, Math::min));
             refuse(from + " has met this member in a later state");
         } else if (own.index() < said.acknowledged() && own.term() <= said.term()) {
             // Only a later leader can have had the entries replaced.
@@ -182,9 +188,23 @@ public final class Witness {
     /// down at the next start.
     public Optional<ConcordException.OpenFailed> refusal(DataDirectory directory) {
         return Optional.ofNullable(finding.get())
+                .map(this::withRisk)
                 .map(why -> {
                     new RefusalMark(directory.root()).setOrLog(why);
                     return RepairAdvice.refusal(why + ". ");
                 });
+    }
+
+    /// Copies that are a majority acknowledge writes which no witness has. A copy cannot always
+    /// tell that it was one of them.
+    private String withRisk(String why) {
+        if (why.contains(RepairAdvice.ONLY_COPY)) {
+            return why;
+        }
+        long last = end.get().index();
+        return last > endOfCopy.get()
+                ? "%s. Since it was put back, it has gone on to entry %s, so %s"
+                        .formatted(why, last, RepairAdvice.ONLY_COPY)
+                : why + ". " + RepairAdvice.IF_SEVERAL;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// A data directory's id and its latest runs (ADR 31). A copy has the same id, but lacks the runs
@@ -73,6 +74,17 @@ public record Lineage(String directory, long number, List<Run> runs) {
         }
         Run run = runs.get((int) age);
         return run.token != seen.token() || (age > 0 && run.index < seen.index());
+    }
+
+    /// The last entry that a copy may have been taken with. It has received any later one since it
+    /// was put back. Empty if it went back within its current run, which leaves no trace.
+    ///
+    /// @param seen a state that it [#lacks] or [#isBehind]
+    public OptionalLong endOfCopy(Sighting seen) {
+        long age = number - seen.number();
+        boolean hasThatRun = age >= 0 && runs.get((int) age).token == seen.token();
+        int copied = (int) Math.min(hasThatRun ? age : Math.max(age, 0) + 1, runs.size() - 1);
+        return copied == 0 ? OptionalLong.empty() : OptionalLong.of(runs.get(copied).index);
     }
 
     /// Whether the current run was seen at a later entry. In a member's own lineage, that shows a

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LineageTest {
@@ -43,6 +44,17 @@ class LineageTest {
     @Test
     void aCopyLacksLaterEntriesOfItsRunEvenOnceItHasCaughtUp() {
         assertTrue(first.next(7, 10).reaching(99).lacks(first.reaching(11).sighting()));
+    }
+
+    @Test
+    void aCopyEndsWithTheLastRunThatTheOriginalMayShare() {
+        Lineage copy = first.next(7, 12).reaching(30);
+        Lineage restarted = copy.next(8, 30);
+        Lineage original = first.next(2, 20);
+        assertEquals(OptionalLong.of(12), restarted.endOfCopy(first.reaching(20).sighting()));
+        assertEquals(OptionalLong.of(12), restarted.endOfCopy(original.sighting()));
+        assertEquals(OptionalLong.of(12), copy.endOfCopy(original.next(3, 20).sighting()));
+        assertEquals(OptionalLong.empty(), first.endOfCopy(first.reaching(20).sighting()));
     }
 
     @Test

@@ -256,6 +256,8 @@ final class Instance implements Observer {
             world.timeline.reach(RareState.STOPPED_BY_FAILED_SYNC);
         } else if (host.wrong instanceof WrongDisk.Wiped) {
             world.timeline.reach(RareState.STOPPED_WITHOUT_FILES);
+        } else if (host.wasTouched && reason.contains("Since it was put back")) {
+            stop.complete(host::replaceDisk); // the operator chooses the history of the others
         } else if (host.wasTouched && reason.contains("ove data.dir aside")) {
             stop.complete(this::refused);
         } else if (reason.contains("was removed from cluster")) {
