@@ -44,6 +44,8 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     /// Releases that do not know the key preserve it.
     private static final String GROUP_NOTE = "group";
 
+    private static final String RAFT = "raft";
+
     /// The name Ratis gives a group's directory.
     private static final Pattern GROUP =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -97,7 +99,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     private void requireFormatUnlessNew() throws IOException {
         if (isUsed(root)) {
             return;
-        } else if (!groups().isEmpty()
+        } else if (!groups(root).isEmpty()
                 || Stream.of("cluster", "formation", "restored")
                         .map(root::resolve)
                         .anyMatch(Files::exists)) {
@@ -161,7 +163,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     public Optional<ClusterId> cluster() throws IOException {
         Path path = root.resolve("cluster");
         Optional<ClusterId> recorded = read(path, text -> ClusterId.parse(text.strip()));
-        List<ClusterId> groups = groups();
+        List<ClusterId> groups = groups(root);
         if (recorded.isPresent()) {
             ClusterId id = recorded.get();
             // Otherwise the member would start an empty log next to its real one.
@@ -191,11 +193,13 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         return groups.stream().findFirst();
     }
 
-    private List<ClusterId> groups() throws IOException {
-        if (!Files.isDirectory(raft())) {
+    /// The clusters of which a directory has a log, whatever the state of its other files.
+    public static List<ClusterId> groups(Path root) throws IOException {
+        Path raft = root.resolve(RAFT);
+        if (!Files.isDirectory(raft)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(raft())) {
+        try (Stream<Path> files = Files.list(raft)) {
             return files.filter(Files::isDirectory)
                     .map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> GROUP.matcher(name).matches())
@@ -268,7 +272,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     }
 
     public Path raft() {
-        return root.resolve("raft");
+        return root.resolve(RAFT);
     }
 
     /// The directory of a cluster's Raft group.

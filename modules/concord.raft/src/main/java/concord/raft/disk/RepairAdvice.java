@@ -19,7 +19,7 @@ public final class RepairAdvice {
                     + " cluster, remove this member (concord cluster remove), "
                     + REJOIN
                     + ". It receives all data from the others. The autopilot does all that by"
-                    + " itself while they have a majority."
+                    + " itself while they have a majority, unless the cluster was recovered or formed anew."
                     + " Start a standalone member, and restore a backup (concord backup restore)";
 
     /// Part of a refusal that only an operator may end.

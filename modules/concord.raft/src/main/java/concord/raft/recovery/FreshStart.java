@@ -6,7 +6,9 @@ import concord.core.Settings;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
+import concord.raft.disk.DataDirectory;
 import concord.raft.disk.SetAside;
+import concord.raft.message.ClusterId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +16,9 @@ import java.util.List;
 
 /// The autopilot's way back for a member with a bad directory: while the others have a majority,
 /// and so all data, the member sets its files aside and joins as a new one.
+///
+/// A cluster of the same name that was recovered or formed anew may lack this member's writes, so
+/// only the cluster of its log counts.
 public final class FreshStart {
 
     /// Long enough for members that start together to elect a leader.
@@ -28,6 +33,8 @@ public final class FreshStart {
             Settings settings, ConcordException refusal, Surroundings surroundings)
             throws IOException {
         String name = settings.get(Settings.CLUSTER_NAME);
+        Path root = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
+        List<String> own = DataDirectory.groups(root).stream().map(ClusterId::toString).toList();
         String why = String.valueOf(refusal.getMessage());
         Duration timeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
         long limitNanos =
@@ -37,7 +44,9 @@ public final class FreshStart {
         boolean hasMajority =
                 new OtherMembers(settings, surroundings, List.of())
                         .awaitMajority(
-                                it -> it.name().equals(name),
+                                it ->
+                                        it.name().equals(name)
+                                                && (own.isEmpty() || own.contains(it.cluster())),
                                 () -> {
                                     waiting.say(
                                             "Waiting for a majority of cluster "
@@ -47,9 +56,7 @@ public final class FreshStart {
                                     return System.nanoTime() - begun < limitNanos;
                                 });
         if (hasMajority) {
-            Path place =
-                    SetAside.move(
-                            settings.get(Settings.DATA_DIR).toAbsolutePath().normalize(), why);
+            Path place = SetAside.move(root, why);
             QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.WARNING,

@@ -72,6 +72,17 @@ class FreshStartTest {
         }
     }
 
+    @Test
+    void notForAnotherClusterOfTheSameName() throws IOException {
+        try (Fleet fleet = new Fleet(directory).set("cluster.bootstrap-expect", "1")) {
+            fleet.start("a").stop("a");
+            fleet.start("b").set("cluster.open-timeout", "2s");
+            Files.delete(fleet.directory("a").resolve("identity"));
+            assertFails(fleet, "Move data.dir aside");
+            assertFalse(Files.exists(fleet.directory("a").resolve("aside")));
+        }
+    }
+
     private static void assertFails(Fleet fleet, String why) {
         String reason = assertThrows(CompletionException.class, () -> fleet.start("a")).toString();
         assertTrue(reason.contains(why), reason);
