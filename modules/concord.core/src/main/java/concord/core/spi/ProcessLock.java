@@ -25,11 +25,15 @@ import org.jspecify.annotations.Nullable;
 /// - A second file, `NAME.owner`, turns away other processes while they can see the owner running.
 ///   That covers an application that copies its own directory.
 /// - The lock is taken again four times a second, for processes in other containers.
+///
+/// If the file is deleted or replaced, the next renewal locks the one at its path.
 public final class ProcessLock implements Closeable {
 
     private static final System.Logger LOG = QueuedLogger.named("concord");
     private static final Duration RENEWAL = Duration.ofMillis(250);
 
+    private final Path directory;
+    private final Object directoryKey;
     private final Path path;
     private final Path owner;
 
@@ -38,14 +42,31 @@ public final class ProcessLock implements Closeable {
 
     private @Nullable FileChannel file;
 
+    /// Identifies the locked file; null while the one that has replaced it cannot be locked.
+    private @Nullable Object fileKey;
+
     /// The lock on the second byte. That on the first covers the moment of its renewal.
     private @Nullable FileLock renewed;
 
     private ProcessLock(Path directory, String name) throws IOException {
         this.path = directory.resolve(name);
         this.owner = directory.resolve(name + ".owner");
-        Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
-        this.identity = (key == null ? directory.toRealPath() : key) + "/" + name;
+        this.directory = directory;
+        this.directoryKey = key(directory);
+        this.identity = directoryKey + "/" + name;
+    }
+
+    private static Object key(Path path) throws IOException {
+        Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+        return key == null ? path.toRealPath() : key;
+    }
+
+    private static boolean leadsTo(Path path, @Nullable Object key) {
+        try {
+            return key(path).equals(key);
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /// Locks an existing directory.
@@ -80,6 +101,7 @@ public final class ProcessLock implements Closeable {
         FileChannel channel =
                 FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         file = channel;
+        fileKey = key(path);
         try {
             renewed = channel.tryLock(0, 1, false) == null ? null : channel.tryLock(1, 1, false);
         } catch (OverlappingFileLockException e) {
@@ -145,6 +167,12 @@ public final class ProcessLock implements Closeable {
             return false;
         }
         boolean wasHeld = renewed != null;
+        if (!leadsTo(path, fileKey)) {
+            if (leadsTo(directory, directoryKey)) { // another directory is not ours to lock
+                claimAgain(file, wasHeld);
+            }
+            return true;
+        }
         if (renewed != null) {
             renewed.release();
         }
@@ -159,12 +187,37 @@ public final class ProcessLock implements Closeable {
         return true;
     }
 
+    private void claimAgain(FileChannel lost, boolean wasHeld) {
+        try {
+            lost.close();
+            claim(holder -> new IllegalStateException("another process has locked it"));
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} was deleted or replaced, and is locked again. Do not delete it: it keeps"
+                            + " a second process out, and never blocks a start after a crash.",
+                    path);
+        } catch (IOException | IllegalStateException e) {
+            fileKey = null;
+            renewed = null;
+            if (wasHeld) {
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "{0} was deleted or replaced, and cannot be locked again ({1}). Stop any"
+                                + " other process that uses this directory.",
+                        path,
+                        e.getMessage());
+            }
+        }
+    }
+
     /// Unlocks the directory.
     @Override
     public synchronized void close() {
         if (file != null) {
             try {
-                Files.deleteIfExists(owner);
+                if (fileKey != null) {
+                    Files.deleteIfExists(owner);
+                }
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.WARNING, "cannot delete " + owner, e);
             }

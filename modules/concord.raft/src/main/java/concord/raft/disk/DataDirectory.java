@@ -91,8 +91,20 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         }
     }
 
+    /// The lock files of a running member may have been deleted, so its log is asked too.
     static ProcessLock lock(Path root) throws IOException {
-        return ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
+        ProcessLock lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
+        try {
+            for (ClusterId group : groups(root)) {
+                if (SyncedIndex.isInUse(root.resolve(RAFT).resolve(group.toString()))) {
+                    throw inUse(root, Optional.of(0L));
+                }
+            }
+            return lock;
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     /// A member's first file is `format`. Without it, an `identity` is that of a deleted member.

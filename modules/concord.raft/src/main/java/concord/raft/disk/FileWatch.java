@@ -7,14 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.apache.ratis.server.storage.RaftStorageDirectory;
-import org.jspecify.annotations.Nullable;
 
 /// Notices that the files of a running member were deleted or replaced. Writes and syncs go to open
 /// descriptors, and succeed whether or not a path still leads to them.
@@ -31,10 +28,6 @@ public final class FileWatch {
 
     /// The small files that were there.
     private final Set<Path> seen = new ConcurrentSkipListSet<>();
-
-    /// Identifies the file `synced`. Windows has no keys, but does not let an open file be
-    /// replaced.
-    private @Nullable Object key;
 
     private volatile int findings;
 
@@ -87,15 +80,12 @@ public final class FileWatch {
         if (vanished.isPresent()) {
             return vanished;
         }
-        Path note = group.resolve(SyncedIndex.FILE);
-        Object now = Files.readAttributes(note, BasicFileAttributes.class).fileKey();
-        key = key == null ? now : key;
         int lowerings = synced.lowerings();
         long index = synced.index();
         if (!identity.isInPlace()) {
             return Optional.of(root.resolve(Identity.FILE) + " was replaced");
-        } else if (!Objects.equals(key, now) || SyncedIndex.read(group).index() < index) {
-            return Optional.of(note + " was replaced");
+        } else if (!synced.isInPlace()) {
+            return Optional.of(group.resolve(SyncedIndex.FILE) + " was replaced");
         }
         return findInLog(group, index, lowerings);
     }

@@ -4,9 +4,16 @@ import concord.core.file.Sync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /// The index up to which the log is synced, stored in the group's `synced` file after each sync and
 /// before any acknowledgement. A log that ends earlier has lost entries.
@@ -16,6 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 ///
 /// The file is overwritten in place. A higher value needs no sync, since a stale one only claims
 /// less. It holds the index and a check value within one sector. No interrupt closes it.
+///
+/// The writer of the log also locks this file, since scripts delete lock files that they take for
+/// stale. POSIX drops the lock if the process closes any descriptor of the file, so a running
+/// member does not [#read] it.
 public final class SyncedIndex implements AutoCloseable {
 
     static final String FILE = "synced";
@@ -24,6 +35,10 @@ public final class SyncedIndex implements AutoCloseable {
     static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final int BYTES = 2 * Long.BYTES;
+
+    /// The first of two bytes that are locked in turn. They are far beyond the content, since
+    /// Windows lets nobody read a locked byte.
+    private static final long LOCKED_BYTE = 1 << 30;
 
     /// The content of the file.
     ///
@@ -43,7 +58,13 @@ public final class SyncedIndex implements AutoCloseable {
         }
     }
 
+    private final Path path;
     private final RandomAccessFile file;
+
+    /// Windows has no keys, but does not let an open file be replaced.
+    private final @Nullable Object key;
+
+    private @Nullable FileLock lock;
     private final boolean hasBatches;
     private volatile long index;
     private final AtomicInteger lowerings = new AtomicInteger();
@@ -55,8 +76,14 @@ public final class SyncedIndex implements AutoCloseable {
     SyncedIndex(Path group, boolean hasBatches) throws IOException {
         this.index = read(group).index;
         this.hasBatches = hasBatches;
-        this.file = new RandomAccessFile(group.resolve(FILE).toFile(), "rw");
+        this.path = group.resolve(FILE);
+        this.file = new RandomAccessFile(path.toFile(), "rw");
         try {
+            this.key = keyAtPath();
+            boolean isFirstFree = lockOtherByte();
+            if (!isFirstFree || !lockOtherByte()) { // another writer may hold either byte
+                throw new IOException("another process has locked " + path + ": stop that one");
+            }
             write(index);
             file.setLength(BYTES);
             file.getFD().sync();
@@ -70,8 +97,10 @@ public final class SyncedIndex implements AutoCloseable {
     /// The note that has reached the disk.
     static Note read(Path group) throws IOException {
         Path path = group.resolve(FILE);
-        ByteBuffer bytes =
-                ByteBuffer.wrap(Files.exists(path) ? Files.readAllBytes(path) : new byte[0]);
+        return Files.exists(path) ? parse(ByteBuffer.wrap(Files.readAllBytes(path))) : Note.NONE;
+    }
+
+    private static Note parse(ByteBuffer bytes) {
         if (bytes.remaining() != BYTES) {
             return Note.NONE;
         }
@@ -79,6 +108,59 @@ public final class SyncedIndex implements AutoCloseable {
         long check = bytes.getLong();
         Note note = new Note(index, check == ~index);
         return note.check() == check && index != UNKNOWN ? note : Note.NONE;
+    }
+
+    /// Whether another process writes the log of a group.
+    static boolean isInUse(Path group) throws IOException {
+        Path path = group.resolve(FILE);
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            return channel.tryLock(LOCKED_BYTE, 2, true) == null;
+        } catch (OverlappingFileLockException own) {
+            return false;
+        }
+    }
+
+    /// Takes the lock anew without a gap, and returns false if another process prevents that.
+    private boolean lockOtherByte() throws IOException {
+        FileLock old = lock;
+        long at = old != null && old.position() == LOCKED_BYTE ? LOCKED_BYTE + 1 : LOCKED_BYTE;
+        FileLock next;
+        try {
+            next = file.getChannel().tryLock(at, 1, false);
+        } catch (OverlappingFileLockException own) {
+            return true; // the directory's lock needs no file to keep out this process
+        }
+        if (next != null) {
+            lock = next;
+            if (old != null) {
+                old.release();
+            }
+        }
+        return next != null;
+    }
+
+    /// Whether the file is as this process has left it. This also renews the lock, which an
+    /// application drops if it copies its own directory.
+    boolean isInPlace() throws IOException {
+        Object found = keyAtPath();
+        synchronized (this) {
+            if (!file.getChannel().isOpen()) {
+                return true;
+            }
+            var unused = lockOtherByte();
+            byte[] bytes = new byte[BYTES + 1];
+            file.seek(0);
+            int length = Math.max(0, file.read(bytes));
+            return Objects.equals(key, found)
+                    && parse(ByteBuffer.wrap(bytes, 0, length)).index >= index;
+        }
+    }
+
+    private @Nullable Object keyAtPath() throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
     }
 
     /// The last entry that is known to be synced, or -1.

@@ -4,7 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.Value;
 import concord.raft.Durable;
+import concord.raft.Hidden;
+import concord.raft.LogOwner;
+import concord.raft.message.ClusterId;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -18,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// POSIX drops a file lock when its process closes any descriptor of the file. No other process
 /// gets in that way, and none is locked out by a dead owner.
@@ -100,6 +106,40 @@ class SecondOwnerTest {
         }
     }
 
+    /// The test holds the monitor of the lock, so the owner renews nothing, as if it were paused.
+    @Test
+    void deletedLockFilesLetNoProcessInAndAreLockedAgain() throws IOException {
+        try (DataDirectory data = open(directory);
+                var log =
+                        new SyncedIndex(
+                                Files.createDirectories(data.group(ClusterId.random())), false)) {
+            log.raise(1);
+            synchronized (Hidden.field(data, "lock")) {
+                Files.delete(directory.resolve("lock"));
+                Files.delete(directory.resolve("lock.owner"));
+                String refused = answer(directory);
+                assertTrue(refused.contains("is in use by another member"), refused);
+            }
+            Durable.await(() -> Files.exists(directory.resolve("lock.owner")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("system")
+    void aMemberRegainsBothLocksAndGoesOn(LogOwner owner) throws IOException {
+        Durable member = new Durable(directory, owner);
+        try (Concord concord = member.open()) {
+            Path synced = member.log().resolveSibling(SyncedIndex.FILE);
+            assertTrue(isLocked(synced));
+            Files.copy(synced, copy.resolve(SyncedIndex.FILE));
+            Files.delete(directory.resolve("lock"));
+            Durable.await(() -> Files.exists(directory.resolve("lock")));
+            Durable.await(() -> isLocked() && isLocked(synced));
+            concord.store().put("key", Value.of(1));
+        }
+    }
+
     /// Its parent never collects it, as in a container without an init process.
     @Test
     @Tag("system")
@@ -120,8 +160,12 @@ class SecondOwnerTest {
     }
 
     private boolean isLocked() {
+        return isLocked(directory.resolve("lock"));
+    }
+
+    private static boolean isLocked(Path file) {
         try {
-            Object inode = Files.getAttribute(directory.resolve("lock"), "unix:ino");
+            Object inode = Files.getAttribute(file, "unix:ino");
             return Files.readString(Path.of("/proc/locks")).contains(":" + inode + " ");
         } catch (IOException e) {
             throw new AssertionError(e);

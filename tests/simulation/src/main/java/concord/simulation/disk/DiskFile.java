@@ -20,6 +20,11 @@ public final class DiskFile extends RandomAccessFile {
     }
 
     @Override
+    public int read(byte[] bytes) throws IOException {
+        return channel.read(ByteBuffer.wrap(bytes));
+    }
+
+    @Override
     public void write(byte[] bytes) throws IOException {
         channel.write(ByteBuffer.wrap(bytes));
     }
