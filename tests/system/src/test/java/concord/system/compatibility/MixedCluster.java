@@ -10,10 +10,14 @@ import concord.testkit.FreePorts;
 import concord.testkit.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,6 +116,18 @@ final class MixedCluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
+        }
+    }
+
+    /// Whether a member's Raft port returns the greeting of a member without TLS.
+    boolean answersPlaintext(String id) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports(id).raft())) {
+            socket.getOutputStream().write("CONCORD\1".getBytes(StandardCharsets.US_ASCII));
+            try {
+                return socket.getInputStream().read() >= 0;
+            } catch (SocketException reset) {
+                return false;
+            }
         }
     }
 

@@ -38,8 +38,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Members of the last release and of this build run together while callers write.
 @Tag("long")
@@ -55,6 +53,8 @@ class UpgradeIT {
                     "--snapshot-log-bytes=1MiB",
                     "--history-revisions=100");
 
+    private static final String SECRET = "--cluster-secret=7c41e0b95ad2486f93b1";
+
     private static final Pattern FIRST_ENTRY = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
     private static final Pattern APPLIED = Pattern.compile("\"applied_index\":(\\d+)");
 
@@ -67,50 +67,90 @@ class UpgradeIT {
         old = ReleasedImage.V0_3_0.concord();
     }
 
-    @ParameterizedTest(name = "TLS: {0}")
-    @ValueSource(booleans = {false, true})
-    void fixedMembersAreUpgradedAndOneIsDowngraded(boolean tls) throws Exception {
-        try (MixedCluster cluster = new MixedCluster(directory, options(tls));
+    @Test
+    void fixedMembersWithCertificatesAreUpgradedAndOneIsDowngraded() throws Exception {
+        try (MixedCluster cluster = new MixedCluster(directory, certificates());
                 Callers callers = form(cluster)) {
-            // An old member leads an upgraded one.
-            settle(cluster, callers, "n1");
-            restart(cluster, "n2", Image.CONCORD);
-            progress(callers);
-
-            // The new one leads, and an old one that was down gets its snapshot.
-            transfer(cluster, "n2");
-            long last = applied(cluster, "n3");
-            assertEquals(0, cluster.stop("n3"));
-            transfer(cluster, "n1");
-            transfer(cluster, "n2"); // a new term closes the segment, so it can be purged
-            Await.until(
-                    () -> "the log of n2 to begin behind " + last,
-                    Image.PATIENCE,
-                    () -> {
-                        outgrow(cluster);
-                        return firstEntry(cluster, "n2") > last + 1;
-                    });
-            cluster.start("n3", old);
-            progress(callers);
-            restart(cluster, "n1", Image.CONCORD);
-            progress(callers);
-
-            // The last old member leads the upgraded ones.
-            settle(cluster, callers, "n3");
-            transfer(cluster, "n1");
-            restart(cluster, "n3", Image.CONCORD);
-            settle(cluster, callers, "n1");
-
-            // The leader stops under load and is downgraded. It follows, leads, and is upgraded.
+            upgradeAll(cluster, callers);
             awaitDirectoryIds(cluster);
-            restart(cluster, "n1", old);
-            progress(callers);
-            settle(cluster, callers, "n1");
+            downgradeLeader(cluster, callers);
             restart(cluster, "n1", Image.CONCORD);
             progress(callers);
-
             assertNothingIsLost(cluster, callers);
         }
+    }
+
+    /// Up to 0.4.0, fixed members ignore their secret. The last steps are those of `docs/tls.md`.
+    @Test
+    void fixedMembersWithAnIgnoredSecretAreUpgradedReplacedAndClosed() throws Exception {
+        List<String> options = new ArrayList<>(OPTIONS);
+        options.add(SECRET);
+        try (MixedCluster cluster = new MixedCluster(directory, options);
+                Callers callers = form(cluster)) {
+            upgradeAll(cluster, callers);
+            downgradeLeader(cluster, callers);
+
+            // A replacement has the same settings, and follows the old member too.
+            transfer(cluster, "n2");
+            cluster.kill("n3");
+            cluster.startNewcomer("n4", Image.CONCORD);
+            change(cluster, Image.CONCORD, "n2", "replace", "n3", cluster.member("n4"));
+            cluster.awaitReady("n4");
+            settle(cluster, callers, "n1");
+            long last = applied(cluster, "n1");
+            Await.until("n4 to follow n1", () -> applied(cluster, "n4") >= last);
+            restart(cluster, "n1", Image.CONCORD);
+
+            for (String id : cluster.running()) {
+                assertTrue(cluster.log(id).contains("INSECURE: this cluster is open"), id);
+                assertTrue(cluster.answersPlaintext(id), id);
+                assertEquals(0, cluster.stop(id), id);
+                cluster.launch(id, Image.CONCORD, "--raft-tls-self-signed=true");
+                cluster.awaitReady(id);
+                assertFalse(cluster.answersPlaintext(id), id);
+                progress(callers);
+            }
+            assertNothingIsLost(cluster, callers);
+        }
+    }
+
+    /// At the end, `n1` leads.
+    private void upgradeAll(MixedCluster cluster, Callers callers) throws IOException {
+        // An old member leads an upgraded one.
+        settle(cluster, callers, "n1");
+        restart(cluster, "n2", Image.CONCORD);
+        progress(callers);
+
+        // The new one leads, and an old one that was down gets its snapshot.
+        transfer(cluster, "n2");
+        long last = applied(cluster, "n3");
+        assertEquals(0, cluster.stop("n3"));
+        transfer(cluster, "n1");
+        transfer(cluster, "n2"); // a new term closes the segment, so it can be purged
+        Await.until(
+                () -> "the log of n2 to begin behind " + last,
+                Image.PATIENCE,
+                () -> {
+                    outgrow(cluster);
+                    return firstEntry(cluster, "n2") > last + 1;
+                });
+        cluster.start("n3", old);
+        progress(callers);
+        restart(cluster, "n1", Image.CONCORD);
+        progress(callers);
+
+        // The last old member leads the upgraded ones.
+        settle(cluster, callers, "n3");
+        transfer(cluster, "n1");
+        restart(cluster, "n3", Image.CONCORD);
+        settle(cluster, callers, "n1");
+    }
+
+    /// The leader stops under load and is downgraded. It follows, and then leads.
+    private void downgradeLeader(MixedCluster cluster, Callers callers) throws IOException {
+        restart(cluster, "n1", old);
+        progress(callers);
+        settle(cluster, callers, "n1");
     }
 
     /// Each build leads while a member of the other leaves and returns.
@@ -376,18 +416,16 @@ class UpgradeIT {
         List<String> options = new ArrayList<>(OPTIONS);
         options.add("--cluster-autopilot=true");
         options.add("--cluster-leave-on-stop=true");
-        options.add("--cluster-secret=7c41e0b95ad2486f93b1");
+        options.add(SECRET);
         return options;
     }
 
-    private List<String> options(boolean tls) {
+    private List<String> certificates() {
         List<String> options = new ArrayList<>(OPTIONS);
-        if (tls) {
-            Image.concord(directory, "cert", "generate").succeed();
-            options.add("--raft-tls-cert=" + directory.resolve("certs/server.pem"));
-            options.add("--raft-tls-key=" + directory.resolve("certs/server-key.pem"));
-            options.add("--raft-tls-ca=" + directory.resolve("certs/ca.pem"));
-        }
+        Image.concord(directory, "cert", "generate").succeed();
+        options.add("--raft-tls-cert=" + directory.resolve("certs/server.pem"));
+        options.add("--raft-tls-key=" + directory.resolve("certs/server-key.pem"));
+        options.add("--raft-tls-ca=" + directory.resolve("certs/ca.pem"));
         return options;
     }
 
