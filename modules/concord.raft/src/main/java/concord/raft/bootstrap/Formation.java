@@ -272,13 +272,16 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
                 : propose(own, others);
     }
 
-    /// Why addresses do not answer. It is normal that a fixed member has not started yet, so only
-    /// failures that point to the secret are named for those.
+    /// Why addresses do not answer. It is normal that a fixed member has not started yet, so there
+    /// only failures count that point to the secret: a cluster that does not use it may be there.
+    private List<String> suspicious(ProbeResults others) {
+        return others.silent().stream()
+                .filter(it -> autopilot || it.contains(ClusterSettings.SECRET.name()))
+                .toList();
+    }
+
     private String silence(String separator, ProbeResults others) {
-        List<String> reasons =
-                others.silent().stream()
-                        .filter(it -> autopilot || it.contains(ClusterSettings.SECRET.name()))
-                        .toList();
+        List<String> reasons = suspicious(others);
         return reasons.isEmpty() ? "" : separator + "No answer from " + String.join("; ", reasons);
     }
 
@@ -298,10 +301,11 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
     }
 
     private Action onceAllAnswer(ProbeResults others, Action then) {
-        return autopilot && !others.silent().isEmpty()
+        List<String> silent = suspicious(others);
+        return !silent.isEmpty()
                 ? new Wait(
                         "Waiting until every discovered address answers, since a member of cluster %s may be there: %s"
-                                .formatted(name, String.join("; ", others.silent())))
+                                .formatted(name, String.join("; ", silent)))
                 : then;
     }
 }

@@ -28,7 +28,8 @@ public final class ClusterName {
     /// Returns the settings with that name. Blocks until a member has answered, if one must.
     public static Settings complete(Settings given) throws IOException {
         Path root = given.get(Settings.DATA_DIR);
-        boolean joins = given.get(ClusterSettings.JOIN_ONLY);
+        // TLS from a secret needs the name, so such a member cannot ask for it.
+        boolean joins = given.get(ClusterSettings.JOIN_ONLY) && !NetworkSettings.usesSecret(given);
         if (!given.get(ClusterSettings.INITIAL_ONLY) || !(joins || DataDirectory.hasJoined(root))) {
             return given;
         }
@@ -43,9 +44,7 @@ public final class ClusterName {
                         .filter(it -> !it.id().equals(given.get(Settings.NODE_ID)))
                         .map(Peer::address)
                         .toList();
-        if (others.isEmpty()
-                || given.get(ClusterSettings.AUTOPILOT)
-                || NetworkSettings.usesSecret(given)) { // whose TLS needs the name
+        if (others.isEmpty() || given.get(ClusterSettings.AUTOPILOT)) {
             return given.get(Settings.CLUSTER_NAME);
         }
         Waiting waiting = new Waiting(given.get(ClusterSettings.OPEN_TIMEOUT));

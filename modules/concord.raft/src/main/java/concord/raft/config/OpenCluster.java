@@ -36,7 +36,7 @@ public record OpenCluster(Settings settings, DataDirectory directory) {
         if (isOpen()) {
             open(links);
         } else if (links.hasTls()) {
-            note().set(true);
+            noteClosed();
         } else if (note().isSet() && hasOthers()) {
             LOG.log(
                     Level.WARNING,
@@ -45,6 +45,21 @@ public record OpenCluster(Settings settings, DataDirectory directory) {
                             + " with TLS refuse it. Restore the setting.");
         } else {
             note().set(false);
+        }
+    }
+
+    /// A full disk must not keep a member from starting whose settings require TLS anyway.
+    private void noteClosed() throws IOException {
+        try {
+            note().set(true);
+        } catch (IOException e) {
+            if (NetworkSettings.hasOnlySecret(settings)) {
+                throw e;
+            }
+            LOG.log(
+                    Level.WARNING,
+                    "Cannot note in data.dir that this member requires TLS ({0}). Keep its TLS settings until a later start has done so.",
+                    e.getMessage());
         }
     }
 

@@ -9,6 +9,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.core.spi.MemberDiscovery;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -70,6 +71,27 @@ class OpenClusterTest {
     void aClusterWithoutTheSecretGetsNoPlaintextFromANewMember() {
         form();
         assertStaysOut(settings(2, SECRET, JOIN, BRIEFLY));
+    }
+
+    @Test
+    void aNewMemberFormsNoClusterBesideOneThatIgnoresTheSecret() {
+        form();
+        Settings newcomer =
+                settings(
+                        2,
+                        SECRET,
+                        BRIEFLY,
+                        "cluster.members=",
+                        "cluster.discovery=custom",
+                        "cluster.bootstrap-expect=1",
+                        "raft.host=127.0.0.1");
+        MemberDiscovery founders = () -> List.of(address(0).toString(), address(1).toString());
+
+        var refused =
+                assertThrows(
+                        ConcordException.OpenFailed.class,
+                        () -> Concord.open(newcomer, List.of(), founders).close());
+        assertTrue(refused.toString().contains("may be there"), refused::toString);
     }
 
     @Test
