@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.Pointcuts;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
@@ -51,7 +51,8 @@ final class WhileLeaderMethods implements BeanPostProcessor {
                             + " is no singleton; move the method to one");
         }
         if (registered.add(name) && targets.add(target(bean))) {
-            methods.forEach(method -> beans.getBean(Leader.class).whileLeader(work(bean, method)));
+            methods.forEach(method ->
+                    beans.getBean(Leader.class).whileLeader(work(withoutAsync(bean), method)));
         }
         return bean;
     }
@@ -70,13 +71,21 @@ final class WhileLeaderMethods implements BeanPostProcessor {
                 : Set.of();
     }
 
-    private static boolean isAsync(Object bean, Method method) {
-        Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-        return bean instanceof Advised proxy
-                && Stream.of(proxy.getAdvisors())
-                        .anyMatch(it ->
-                                it instanceof AsyncAnnotationAdvisor async
-                                        && Pointcuts.matches(async.getPointcut(), method, type));
+    /// On an executor's thread, the work would outlast the leadership. All other advice stays.
+    private static Object withoutAsync(Object bean) {
+        if (!(bean instanceof Advised proxy)
+                || Stream.of(proxy.getAdvisors())
+                        .noneMatch(AsyncAnnotationAdvisor.class::isInstance)) {
+            return bean;
+        }
+        var direct = new ProxyFactory(proxy.getProxiedInterfaces());
+        direct.setTargetSource(proxy.getTargetSource());
+        direct.setProxyTargetClass(proxy.isProxyTargetClass());
+        direct.setExposeProxy(proxy.isExposeProxy());
+        Stream.of(proxy.getAdvisors())
+                .filter(it -> !(it instanceof AsyncAnnotationAdvisor))
+                .forEach(direct::addAdvisor);
+        return direct.getProxy(bean.getClass().getClassLoader());
     }
 
     private static LeaderWork work(Object bean, Method method) {
@@ -85,12 +94,6 @@ final class WhileLeaderMethods implements BeanPostProcessor {
             throw new IllegalStateException(
                     method
                             + " is @WhileLeader, so it must take no parameter, or the fencing token as a long");
-        }
-        if (isAsync(bean, method)) {
-            throw new IllegalStateException(
-                    method
-                            + " is @WhileLeader and @Async, so it would outlast the leadership;"
-                            + " remove @Async, since the method gets its own thread");
         }
         Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);

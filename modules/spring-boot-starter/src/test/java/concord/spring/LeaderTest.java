@@ -224,25 +224,24 @@ class LeaderTest {
 
     @EnableAsync
     static class Detached {
-        @Async
-        @WhileLeader
-        void run() {}
-    }
-
-    @EnableAsync
-    static class PartlyAsync {
-        @WhileLeader
-        void run() {}
+        private final CompletableFuture<String> thread = new CompletableFuture<>();
 
         @Async
-        void other() {}
+        @WhileLeader
+        void run() {
+            thread.complete(Thread.currentThread().getName());
+        }
+
+        String thread() {
+            return thread.join();
+        }
     }
 
     @Test
-    void workThatWouldLeaveItsThreadStopsTheStart() {
-        String said = applications.failure(IN_MEMORY, Detached.class);
-        assertTrue(said.contains("remove @Async"), said);
-        assertTrue(applications.start(IN_MEMORY, PartlyAsync.class).isRunning());
+    void asyncWorkStaysOnTheThreadThatTheLeaderInterrupts() {
+        String thread =
+                applications.start(IN_MEMORY, Detached.class).getBean(Detached.class).thread();
+        assertTrue(thread.startsWith("concord-"), thread);
     }
 
     @Test
