@@ -1,6 +1,7 @@
 package concord.spring;
 
 import concord.core.Store;
+import concord.spring.config.ConfigFollower;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -47,7 +48,7 @@ public class LeaderAutoConfiguration {
         var sources =
                 new MutablePropertySources(
                         ((ConfigurableEnvironment) environment).getPropertySources());
-        sources.remove(ConfigSource.NAME);
+        sources.remove(ConfigFollower.SOURCE);
         ConfigurableEnvironment local = new AbstractEnvironment(sources) {};
         ConfigurationPropertySources.attach(local);
         String role = local.resolvePlaceholders(Leader.ROLE);

@@ -2,6 +2,7 @@ package concord.spring;
 
 import concord.core.Concord;
 import concord.core.spi.Observer;
+import concord.spring.config.ConfigFollower;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -23,10 +23,6 @@ final class PropertyNames {
         return of(environment, false);
     }
 
-    static ConfigurationPropertyName parse(String property) {
-        return ConfigurationPropertyName.adapt(property, '.');
-    }
-
     /// Whether `name` is `parent` or below it.
     static boolean isWithin(ConfigurationPropertyName parent, ConfigurationPropertyName name) {
         return parent.equals(name) || parent.isAncestorOf(name);

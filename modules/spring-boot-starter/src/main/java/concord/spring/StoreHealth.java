@@ -1,6 +1,7 @@
 package concord.spring;
 
 import concord.core.Status;
+import concord.spring.config.ConfigFollower;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
@@ -23,6 +24,9 @@ record StoreHealth(boolean isUp, Map<String, Object> details) {
         ConfigFollower config = beans.getBeanProvider(ConfigFollower.class).getIfAvailable();
         if (config != null && !config.refused().isEmpty()) {
             details.put("refusedConfig", config.refused());
+        }
+        if (config != null && !config.restartRequired().isEmpty()) {
+            details.put("restartRequired", config.restartRequired());
         }
         return new StoreHealth(status.ready(), details);
     }

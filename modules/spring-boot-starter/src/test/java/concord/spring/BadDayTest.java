@@ -10,6 +10,7 @@ import concord.core.Put;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.recipe.Claim;
+import concord.spring.config.ConfigFollower;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import jakarta.validation.constraints.Max;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -267,14 +267,17 @@ class BadDayTest {
         String parcels = "";
     }
 
-    private static String wayOut(CapturedOutput log) {
-        Matcher wayOut = Pattern.compile("start with --(\\S+)").matcher(log.getAll());
-        assertTrue(wayOut.find());
-        return wayOut.group(1);
+    static String wayOut(CapturedOutput log) {
+        return Pattern.compile("start with --(\\S+)")
+                .matcher(log.getAll())
+                .results()
+                .toList()
+                .getLast()
+                .group(1);
     }
 
     @Test
-    void ownCodeThatFailsNamesEverySuspectAndOneArgumentHelps(CapturedOutput log) {
+    void ownCodeThatFailsNamesTheKeyThatItHasReadAndOneArgumentHelps(CapturedOutput log) {
         Concord server = server();
         Store store = server.store();
         String client = Applications.client(server) + IMPORT;
@@ -286,13 +289,13 @@ class BadDayTest {
         running.close();
 
         applications.failure(client, Shop.class);
-        assertEquals("concord.config.skip=shipping.max-parcels,zone", wayOut(log));
+        assertEquals("concord.config.skip=zone", wayOut(log));
 
         var rescued = applications.start(client + " " + wayOut(log), Shop.class);
         assertEquals(ZoneId.of("Europe/Berlin"), rescued.getBean(ZoneId.class));
-        awaitRefused(rescued, "zone", "shipping.max-parcels");
+        awaitRefused(rescued, "zone");
         store.put(SHOP + "zone", "Europe/Rome");
-        awaitRefused(rescued, "shipping.max-parcels");
+        awaitRefused(rescued);
         rescued.close();
 
         var withoutArgument = applications.start(client, Shop.class);
@@ -379,8 +382,23 @@ class BadDayTest {
     }
 
     static class Job {
-        @SchedulerLock(name = "${job.name:report}")
+        @SchedulerLock(
+                name = "${job.name:report}",
+                lockAtLeastFor = "${job.least:1s}",
+                lockAtMostFor = "${job.most:PT1M}")
         void run() {}
+    }
+
+    @Test
+    void timesWithWhichShedLockWouldFailAreRefused() {
+        var context = applications.start("concord.in-memory=true" + IMPORT, Job.class);
+        Store store = context.getBean(Store.class);
+        store.put(SHOP + "job.most", "10 minutes");
+        store.put(SHOP + "job.least", "5m");
+        awaitRefused(context, "job.most", "job.least");
+
+        store.put(SHOP + "job.most", "10m");
+        awaitRefused(context);
     }
 
     @Test

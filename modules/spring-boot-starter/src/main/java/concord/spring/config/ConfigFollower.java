@@ -1,72 +1,64 @@
-package concord.spring;
+package concord.spring.config;
 
-import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.springframework.context.support.AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME;
 
 import concord.core.Store;
 import concord.core.recipe.ConfigValues.Named;
-import concord.core.recipe.LiveConfig;
-import concord.spring.ConfigState.Objection;
-import concord.spring.ConfigState.Stage;
+import concord.spring.config.ConfigState.Objection;
+import concord.spring.config.ConfigState.Stage;
+import concord.spring.config.Copies.Mode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.util.ClassUtils;
 
 /// Keeps the imported properties in the environment, and lets the beans follow them while the
 /// context runs. A transaction that is refused waits, while later ones apply.
-final class ConfigFollower implements SmartLifecycle {
+public final class ConfigFollower implements SmartLifecycle {
+
+    /// The name of the imported property source.
+    public static final String SOURCE = ConfigSource.NAME;
 
     private static final System.Logger LOG = System.getLogger("concord");
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofMinutes(5);
     private static final String REFUSED =
             "The change of {0} is refused ({1}). Correct it in the store. The last value applies; the next attempt is in {2} s.";
-    private static final boolean HAS_SPRING_CLOUD =
-            ClassUtils.isPresent(
-                    "org.springframework.cloud.context.scope.refresh.RefreshScope",
-                    ConfigFollower.class.getClassLoader());
 
     /// A listener that exits the JVM never finishes its change.
     private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
-
-    /// What the import has read.
-    ///
-    /// @param running the record of the running instances
-    /// @param started the record of the last good start
-    record Imported(
-            List<String> prefixes,
-            LiveConfig<List<Named>> config,
-            ConfigRecord running,
-            ConfigRecord started) {}
 
     private final Imported imported;
     private final ConfigStart start;
     private final ConfigTrial trial;
     private final LogLevels levels = new LogLevels();
     private final ConfigurableApplicationContext context;
-    private final EarlyStore early;
+    private final Runnable requireSameStore;
+    private final Beans beans;
+    private final Readers readers;
+    private final BeanRefresh refresh;
+    private final ChangeReport report;
+    private final ConfigSource.Host host;
 
     /// Held during a change.
     private final ReentrantLock changing = new ReentrantLock();
 
-    /// The keys that the start has refused, until they change.
-    private final Set<String> heldBack = new TreeSet<>();
-
-    private ConfigSource applied;
+    private volatile ConfigSource applied;
     private List<Named> startedWith = List.of();
     private volatile ConfigState state = ConfigState.EMPTY;
     private boolean subscribed;
@@ -75,14 +67,17 @@ final class ConfigFollower implements SmartLifecycle {
     /// Adds the first properties to the environment.
     ///
     /// @param mark the name of the property source whose precedence they get
-    ConfigFollower(
+    /// @param election the name of the application's election, with its placeholders
+    /// @param requireSameStore throws if the application's `Store` is not that of the import
+    public ConfigFollower(
             Imported imported,
             String mark,
             ConfigurableApplicationContext context,
-            EarlyStore early) {
+            String election,
+            Runnable requireSameStore) {
         this.imported = imported;
         this.context = context;
-        this.early = early;
+        this.requireSameStore = requireSameStore;
         ConfigurableEnvironment environment = context.getEnvironment();
         var skip = Binder.get(environment).bind(ConfigStart.SKIP, Bindable.setOf(String.class));
         this.start =
@@ -92,61 +87,99 @@ final class ConfigFollower implements SmartLifecycle {
                         imported.running.known(),
                         imported.started.known(),
                         skip.orElseGet(Set::of));
+        this.beans = new Beans(context);
+        this.readers = new Readers(beans.factory, () -> applied);
+        this.trial = new ConfigTrial(beans, readers, election);
+        this.refresh = new BeanRefresh(context, beans, readers);
+        this.report = new ChangeReport(refresh);
+        this.host =
+                new ConfigSource.Host(
+                        imported.prefixes,
+                        environment,
+                        readers::read,
+                        failure -> new StartAdvice(start, applied, readers).analyze(failure));
         this.applied = source(start.forConditions());
         environment.getPropertySources().addAfter(mark, applied);
-        this.trial = new ConfigTrial(context, this::beforeBeans);
-        context.getBeanFactory().addBeanPostProcessor(trial);
+        if (ParsedKeys.HAS_SPRING_CLOUD) {
+            SpringCloud.keepPrecedence(context, SOURCE);
+        }
+        beans.factory.addBeanPostProcessor(new BeforeBeans());
+        readers.beginStart();
     }
 
     private ConfigSource source(List<Named> keys) {
-        return new ConfigSource(keys, imported.prefixes, context.getEnvironment(), start);
+        return new ConfigSource(keys, host);
     }
 
-    private void beforeBeans() {
-        ConfigState chosen = start.forBeans(this::tryOut);
+    /// Chooses the values before the application's first bean is created, when trials are possible.
+    private final class BeforeBeans implements InstantiationAwareBeanPostProcessor {
+
+        private final AtomicBoolean hasChosen = new AtomicBoolean();
+
+        @Override
+        public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String bean) {
+            // Spring registers this bean after the post-processors, which converters need.
+            if (beans.factory.containsSingleton(APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
+                    && !hasChosen.getAndSet(true)) {
+                state = readers.as(null, ConfigFollower.this::choose);
+                readers.versions.replace(bean, applied);
+            }
+            if (beans.factory.containsBeanDefinition(bean)
+                    && beans.definition(bean).isSingleton()) {
+                trial.requireFit(bean, applied);
+            }
+            return null;
+        }
+    }
+
+    private ConfigState choose() {
+        ConfigState chosen =
+                start.forBeans((last, next, keys) ->
+                        trial.objection(source(last), source(next), keys, Mode.BEFORE_START));
         replace(source(chosen.accepted()));
-        applied.requireDocuments();
-        for (Map.Entry<String, String> fault : applied.faults.entrySet()) {
+        applied.parsed.requireDocuments();
+        for (Map.Entry<String, String> fault : applied.parsed.faults.entrySet()) {
             if (!chosen.reasons().containsKey(fault.getKey())) { // the rest of that key applies
                 var why = new Objection(fault.getValue(), Stage.TRIAL);
                 chosen = chosen.refusing(fault.getKey(), applied.keys, applied.keys, why);
             }
         }
-        state = chosen;
         startedWith = chosen.accepted();
-        heldBack.addAll(chosen.reasons().keySet());
-        Set<String> late = ConfigState.difference(start.forConditions(), startedWith);
-        if (!late.isEmpty() && start.hasRecord()) {
-            imported.running.write(chosen); // if this start fails for it, the next will not
-            LOG.log(
-                    WARNING,
-                    "Conditions have seen other values of "
-                            + late
-                            + " than the beans. If a condition uses one, restart this instance.");
+        if (start.hasRecord()
+                && !ConfigState.difference(start.forConditions(), startedWith).isEmpty()) {
+            imported.running.write(chosen); // if a condition fails this start, it spares the next
         }
+        return chosen;
     }
 
     /// Called when the application is ready.
-    void recordStart() {
+    public void recordStart() {
         imported.started.write(new ConfigState(startedWith, List.of()));
     }
 
     /// The keys whose change is refused, each with its revision and the reason.
-    Map<String, String> refused() {
+    public Map<String, String> refused() {
         return state.reasons();
+    }
+
+    /// The keys whose change waits for a restart, each with the beans that have an earlier value.
+    public Map<String, Set<String>> restartRequired() {
+        return report.restartRequired();
     }
 
     @Override
     public void start() {
         if (!context.getBeansOfType(Store.class).isEmpty()) { // also creates lazy ones
-            early.requireTaken();
+            requireSameStore.run();
         }
         running = true;
         if (!subscribed) {
             subscribed = true;
-            levels.follow(context, applied.getSource().keySet());
-            applied.ignored.forEach(ConfigFollower::warnOfIgnored);
-            if (!HAS_SPRING_CLOUD) {
+            readers.endStart();
+            beans.started();
+            levels.follow(context, applied.withDependents(applied.getSource().keySet()));
+            report.started(applied);
+            if (!ParsedKeys.HAS_SPRING_CLOUD) {
                 LOG.log(
                         INFO,
                         "Only the Environment follows changes. For beans too, add spring-cloud-context.");
@@ -155,10 +188,6 @@ final class ConfigFollower implements SmartLifecycle {
         } else {
             follow();
         }
-    }
-
-    private static void warnOfIgnored(String property) {
-        LOG.log(WARNING, property + " is ignored: that property cannot come from the store.");
     }
 
     private void follow() {
@@ -188,57 +217,45 @@ final class ConfigFollower implements SmartLifecycle {
         ConfigState next = state.next(stored, start.excluding(this::attempt));
         boolean isRecorded = imported.running.write(next);
         state = next;
-        heldBack.removeAll(ConfigState.difference(start.stored(), stored));
-        for (String key : List.copyOf(heldBack)) {
-            if (!next.reasons().containsKey(key) && heldBack.remove(key)) {
-                LOG.log(
-                        WARNING,
-                        key
-                                + " is accepted after all. Beans that are not refreshed keep its last value until this instance restarts.");
-            }
-        }
         refused().forEach((key, why) -> LOG.log(WARNING, REFUSED, key, why, pause.toSeconds()));
         return isRecorded && next.refused().isEmpty();
-    }
-
-    private Optional<Objection> tryOut(List<Named> last, List<Named> next, Set<String> keys) {
-        return trial.objection(source(last), source(next), keys)
-                .map(it -> new Objection(it, Stage.TRIAL));
     }
 
     /// Gives the beans the next values, or returns why they keep the last ones.
     private Optional<Objection> attempt(List<Named> unused, List<Named> values, Set<String> keys) {
         ConfigSource last = applied;
         ConfigSource next = source(values);
-        Optional<String> objection = trial.objection(last, next, keys);
+        Optional<Objection> objection = trial.objection(last, next, keys, Mode.BOUND);
         if (objection.isPresent()) {
-            return objection.map(it -> new Objection(it, Stage.TRIAL));
+            return objection;
         }
         try {
-            Set<String> changed = apply(next);
-            LOG.log(changed.isEmpty() ? DEBUG : INFO, "The configuration has changed: " + changed);
-            next.ignored.stream()
-                    .filter(it -> !last.ignored.contains(it))
-                    .forEach(ConfigFollower::warnOfIgnored);
-            return Optional.empty();
+            apply(last, next, refresh.prepare(last, next));
+        } catch (RuntimeException | Error e) {
+            return Optional.of(new Objection(ConfigRefusal.reason(e), Stage.REFRESH));
+        }
+        report.changed(last, next);
+        return Optional.empty();
+    }
+
+    /// A listener or a live bean can fail although the copies have not. The change is then undone.
+    private void apply(ConfigSource last, ConfigSource next, Runnable update) {
+        Set<String> changed = next.withDependents(next.difference(last));
+        try {
+            replace(next);
+            levels.follow(context, changed);
+            update.run();
         } catch (RuntimeException | Error e) {
             try {
-                apply(last);
+                replace(last);
+                levels.follow(context, changed);
+                refresh.prepare(next, last).run();
             } catch (RuntimeException | Error again) {
                 LOG.log(WARNING, "Not all beans are restored: " + ConfigRefusal.reason(again));
             }
-            return Optional.of(new Objection(ConfigRefusal.reason(e), Stage.REFRESH));
+            report.outdated(last, changed);
+            throw e;
         }
-    }
-
-    private Set<String> apply(ConfigSource next) {
-        Set<String> changed = next.difference(applied);
-        replace(next);
-        levels.follow(context, changed);
-        if (HAS_SPRING_CLOUD && !changed.isEmpty()) {
-            BeanRefresh.refresh(context, changed);
-        }
-        return changed;
     }
 
     private void replace(ConfigSource next) {

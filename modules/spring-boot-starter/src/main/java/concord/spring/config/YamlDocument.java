@@ -1,4 +1,4 @@
-package concord.spring;
+package concord.spring.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;

@@ -1,4 +1,4 @@
-package concord.spring;
+package concord.spring.config;
 
 import static org.springframework.boot.logging.LoggingSystem.ROOT_LOGGER_NAME;
 
@@ -40,9 +40,13 @@ final class LogLevels {
         }
     }
 
+    static boolean areAmong(Set<String> properties) {
+        return properties.stream().anyMatch(it -> it.startsWith("logging.level."));
+    }
+
     void follow(ApplicationContext context, Set<String> changed) {
         LoggingSystem system = context.getBeanProvider(LoggingSystem.class).getIfAvailable();
-        if (system == null || changed.stream().noneMatch(it -> it.startsWith("logging.level."))) {
+        if (system == null || !areAmong(changed)) {
             return;
         }
         originals.forEach(system::setLogLevel);

@@ -1,9 +1,8 @@
-package concord.spring;
+package concord.spring.config;
 
 import concord.core.recipe.ConfigValues;
 import concord.core.recipe.ConfigValues.Named;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,20 +10,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.ClassUtils;
 
 /// The properties that some keys of the store define.
-final class ConfigSource extends MapPropertySource {
+final class ParsedKeys {
 
-    static final String NAME = "concordConfig";
+    static final boolean HAS_SPRING_CLOUD =
+            ClassUtils.isPresent(
+                    "org.springframework.cloud.context.scope.refresh.RefreshScope",
+                    ParsedKeys.class.getClassLoader());
 
     /// These have opened the store and chosen the prefixes already, and name the election.
     private static final List<ConfigurationPropertyName> IGNORED =
@@ -36,10 +37,12 @@ final class ConfigSource extends MapPropertySource {
                     .map(ConfigurationPropertyName::of)
                     .toList();
 
-    final List<Named> keys;
+    /// Spring has acted on these before the import is read.
+    private static final Pattern TOO_LATE =
+            Pattern.compile(
+                    "(spring\\.main|logging\\.(charset|config|file|group|logback|pattern|structured|threshold))(\\..*)?");
 
-    /// For the analysis of a failed start, which has only the environment.
-    final ConfigStart start;
+    final Map<String, String> values;
 
     /// The properties that cannot come from the store.
     final Set<String> ignored = new TreeSet<>();
@@ -47,28 +50,22 @@ final class ConfigSource extends MapPropertySource {
     /// The key that decides each property.
     final Map<String, Named> owners = new LinkedHashMap<>();
 
-    /// The parsed name of each property, since the start compares all with every placeholder.
-    final Map<String, ConfigurationPropertyName> names = new HashMap<>();
+    /// The spelling of each property.
+    final Map<ConfigurationPropertyName, String> names = new HashMap<>();
 
     /// The keys that are left out whole or in part, each with the reason.
     final Map<String, String> faults = new TreeMap<>();
 
     private final Set<String> invalidDocuments = new TreeSet<>();
 
-    ConfigSource(
-            Collection<Named> keys,
-            List<String> prefixes,
-            Environment environment,
-            ConfigStart start) {
-        super(NAME, new LinkedHashMap<>());
-        this.start = start;
-        this.keys = new ArrayList<>(keys);
-        this.keys.sort(
+    ParsedKeys(List<Named> keys, List<String> prefixes, Environment environment) {
+        List<Named> sorted = new ArrayList<>(keys);
+        sorted.sort(
                 Comparator.comparingInt((Named it) -> prefixes.indexOf(it.prefix()))
                         .thenComparing(it -> it.name().equals(YamlDocument.KEY) ? "" : it.name()));
         List<Named> parsed = new ArrayList<>();
         Map<String, String> lastValid = new HashMap<>();
-        for (Named key : this.keys) {
+        for (Named key : sorted) {
             Named read;
             try {
                 read = YamlDocument.read(key, environment);
@@ -81,18 +78,34 @@ final class ConfigSource extends MapPropertySource {
             new ConfigValues(List.of(read))
                     .properties()
                     .forEach((property, text) -> {
-                        if (LogLevels.accepts(property, text)) {
+                        try {
+                            lastValid.put(property, checked(property, text, environment));
                             owners.put(property, key);
-                            lastValid.put(property, text);
-                        } else {
-                            faults.put(key.key(), property + " is not a log level");
+                        } catch (ConfigRefusal e) {
+                            faults.put(key.key(), e.reason);
                         }
                     });
         }
         Map<String, String> properties = new LinkedHashMap<>(new ConfigValues(parsed).properties());
         properties.keySet().retainAll(lastValid.keySet());
         properties.replaceAll(lastValid::getOrDefault);
-        source.putAll(usable(properties));
+        values = usable(properties);
+    }
+
+    private static String checked(String property, String text, Environment environment) {
+        if (!LogLevels.accepts(property, text)) {
+            throw new ConfigRefusal(property + " is not a log level", Set.of());
+        }
+        try {
+            return HAS_SPRING_CLOUD && text.startsWith("{cipher}")
+                    ? SpringCloud.decrypt(text, environment)
+                    : text;
+        } catch (RuntimeException | LinkageError e) {
+            throw new ConfigRefusal(
+                    property
+                            + " cannot be decrypted; check the value, and encrypt.key or encrypt.key-store",
+                    Set.of());
+        }
     }
 
     /// Fails a start that would lack a whole document. A log level is not worth that.
@@ -103,24 +116,22 @@ final class ConfigSource extends MapPropertySource {
         }
     }
 
-    /// The properties that differ in another source.
-    Set<String> difference(ConfigSource other) {
-        return Stream.concat(source.keySet().stream(), other.source.keySet().stream())
-                .filter(it -> !Objects.equals(source.get(it), other.source.get(it)))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     /// Leaves out the ignored properties, and all but the last spelling of a name, since Spring
     /// would not prefer that one.
     private Map<String, String> usable(Map<String, String> properties) {
         Set<List<Object>> seen = new HashSet<>();
         for (String text : List.copyOf(properties.keySet()).reversed()) {
-            ConfigurationPropertyName name = names.computeIfAbsent(text, PropertyNames::parse);
-            if (IGNORED.stream().anyMatch(it -> PropertyNames.isWithin(it, name))) {
+            ConfigurationPropertyName name = Names.parse(text);
+            if (Names.isWithin(IGNORED, text)) {
                 ignored.add(text);
                 properties.remove(text);
             } else if (!seen.add(List.of(name, dashed(text)))) {
                 properties.remove(text);
+            } else {
+                names.putIfAbsent(name, text);
+            }
+            if (TOO_LATE.matcher(text).matches()) {
+                ignored.add(text);
             }
         }
         return properties;

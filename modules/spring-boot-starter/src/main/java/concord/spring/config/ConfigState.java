@@ -1,4 +1,4 @@
-package concord.spring;
+package concord.spring.config;
 
 import static java.util.stream.Collectors.toMap;
 
@@ -24,7 +24,8 @@ record ConfigState(List<Named> accepted, List<Refused> refused) {
     enum Stage {
         /// In a trial, which every instance can repeat.
         TRIAL,
-        /// In the refresh of beans, which only a running instance can repeat.
+        /// In a trial or a refresh that needs other beans, so only a running instance can repeat
+        /// it.
         REFRESH,
         /// At a start, after running instances had accepted the change. It stands until the next
         /// write.
@@ -63,7 +64,7 @@ record ConfigState(List<Named> accepted, List<Refused> refused) {
     }
 
     /// Replaces or removes some keys, so that they are as in `source`.
-    private static List<Named> with(List<Named> values, Set<String> keys, List<Named> source) {
+    static List<Named> with(List<Named> values, Set<String> keys, List<Named> source) {
         List<Named> result = new ArrayList<>(values);
         result.removeIf(it -> keys.contains(it.key()));
         result.addAll(select(keys, source));

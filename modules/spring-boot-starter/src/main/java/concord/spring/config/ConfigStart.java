@@ -1,12 +1,11 @@
-package concord.spring;
+package concord.spring.config;
 
 import concord.core.recipe.ConfigValues.Named;
-import concord.spring.ConfigState.Judge;
-import concord.spring.ConfigState.Objection;
-import concord.spring.ConfigState.Refused;
-import concord.spring.ConfigState.Stage;
+import concord.spring.config.ConfigState.Judge;
+import concord.spring.config.ConfigState.Objection;
+import concord.spring.config.ConfigState.Refused;
+import concord.spring.config.ConfigState.Stage;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Chooses the values with which an instance starts: it judges the stored ones as if it had run
-/// since the last record. If the start fails anyway, it names the suspects.
+/// since the last record.
 final class ConfigStart {
 
     static final String SKIP = "concord.config.skip";
@@ -26,6 +25,7 @@ final class ConfigStart {
 
     private final List<Named> stored;
     private final List<String> prefixes;
+    private final Set<String> skip;
     private final boolean hasRecord;
     private final boolean hasStarted;
 
@@ -54,6 +54,7 @@ final class ConfigStart {
             Set<String> skip) {
         this.stored = stored;
         this.prefixes = prefixes;
+        this.skip = skip;
         this.hasRecord = running.isPresent();
         this.hasStarted = started.isPresent();
         this.good = started.orElse(ConfigState.EMPTY).accepted();
@@ -63,7 +64,7 @@ final class ConfigStart {
         stored.stream().filter(it -> skip.contains(id(it))).map(Named::key).forEach(keys::add);
         ConfigState state = running.orElse(new ConfigState(stored, List.of()));
         for (String key : keys) {
-            state = state.refusing(key, stored, changed.contains(key) ? good : List.of(), SKIPPED);
+            state = state.refusing(key, stored, fallback(key), SKIPPED);
             excluded.add(state.refused().getLast());
         }
         state.refused().stream()
@@ -111,7 +112,7 @@ final class ConfigStart {
     ConfigState forBeans(Judge trial) {
         ConfigState tried = last;
         if (!hasRecord) {
-            faults = faults(trial);
+            faults = findFaults(trial);
         } else if (hasStarted) {
             Judge atStart =
                     (before, next, keys) ->
@@ -140,7 +141,7 @@ final class ConfigStart {
     }
 
     /// Finds the keys that cannot be added to the others.
-    private Map<String, String> faults(Judge trial) {
+    private Map<String, String> findFaults(Judge trial) {
         List<Named> used = last.accepted();
         List<Refused> each = new ArrayList<>();
         used.forEach(it -> each.add(new Refused(Set.of(it.key()), List.of(it), UNTRIED)));
@@ -152,30 +153,34 @@ final class ConfigStart {
         return state.reasons();
     }
 
-    /// Names the keys that may have failed the start, and the argument that leaves them out.
-    ///
-    /// @param used the values of this start
-    /// @param certain the keys that the failure itself points to
-    Optional<String> suspects(List<Named> used, Set<String> certain) {
-        Set<String> keys = new TreeSet<>(faults.keySet());
-        if (hasStarted || (keys.isEmpty() && certain.isEmpty())) {
-            keys.addAll(ConfigState.difference(good, used));
-            keys.addAll(ConfigState.difference(forConditions, used));
+    /// The keys that cannot be used at a first start, each with the reason.
+    Map<String, String> faults() {
+        return faults;
+    }
+
+    List<Named> good() {
+        return good;
+    }
+
+    Set<String> skipped() {
+        return skip;
+    }
+
+    /// The values from which a skipped key takes its own.
+    List<Named> fallback(String key) {
+        return ConfigState.difference(good, stored).contains(key)
+                ? good.stream().filter(it -> !skip.contains(id(it))).toList()
+                : List.of();
+    }
+
+    /// The argument that takes a key's value out of those that a start has used.
+    String nameToSkip(String key, List<Named> used) {
+        Named value = ConfigState.byKey(used).get(key);
+        if (value == null || ConfigState.difference(good, used).contains(key)) {
+            return name(key);
         }
-        keys.addAll(certain);
-        Map<String, Named> now = ConfigState.byKey(stored);
-        Set<String> changed = ConfigState.difference(good, stored);
-        Set<String> names = new LinkedHashSet<>();
-        StringBuilder text = new StringBuilder("These imported keys may have failed the start:");
-        for (String key : keys) {
-            Named value = now.get(key);
-            String state = value == null ? "deleted" : "revision " + value.revision();
-            text.append("\n  %s (%s)".formatted(key, faults.getOrDefault(key, state)));
-            names.add(value == null || changed.contains(key) ? name(key) : id(value));
-        }
-        text.append(
-                "\nCorrect them in the store. If no instance is running, start with --%s=%s to go back to the values of the last good start."
-                        .formatted(SKIP, String.join(",", names)));
-        return keys.isEmpty() ? Optional.empty() : Optional.of(text.toString());
+        return ConfigState.difference(good, stored).contains(key)
+                ? name(key) + "," + id(value)
+                : id(value);
     }
 }

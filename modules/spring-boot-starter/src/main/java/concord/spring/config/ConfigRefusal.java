@@ -1,12 +1,15 @@
-package concord.spring;
+package concord.spring.config;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanInstantiationException;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanExpressionException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.PlaceholderResolutionException;
 import org.springframework.validation.FieldError;
@@ -54,9 +57,30 @@ final class ConfigRefusal extends RuntimeException {
                 + kind(e);
     }
 
+    /// The properties whose own values have failed a binding. A rule that spans several names none.
+    static List<ConfigurationPropertyName> properties(Throwable e) {
+        BindValidationException invalid = cause(e, BindValidationException.class);
+        if (invalid != null) {
+            return invalid.getValidationErrors().getAllErrors().stream()
+                    .filter(it -> it instanceof FieldError && !"AssertTrue".equals(it.getCode()))
+                    .map(it -> Names.parse(place(it)))
+                    .toList();
+        }
+        BindException bind = cause(e, BindException.class);
+        // After a constructor has failed, the property is merely its last argument.
+        var property =
+                bind == null || cause(bind, BeanInstantiationException.class) != null
+                        ? null
+                        : bind.getProperty();
+        return property == null ? List.of() : List.of(property.getName());
+    }
+
+    private static String place(ObjectError error) {
+        return error.getObjectName() + (error instanceof FieldError it ? "." + it.getField() : "");
+    }
+
     private static String violation(ObjectError error) {
-        String field = error instanceof FieldError it ? "." + it.getField() : "";
-        return error.getObjectName() + field + " violates the constraint " + error.getCode();
+        return place(error) + " violates the constraint " + error.getCode();
     }
 
     /// Names the missing placeholder, or else the type of the failure.

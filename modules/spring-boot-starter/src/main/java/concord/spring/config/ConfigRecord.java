@@ -1,4 +1,4 @@
-package concord.spring;
+package concord.spring.config;
 
 import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
@@ -14,9 +14,9 @@ import concord.core.Entry;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.recipe.ConfigValues.Named;
-import concord.spring.ConfigState.Objection;
-import concord.spring.ConfigState.Refused;
-import concord.spring.ConfigState.Stage;
+import concord.spring.config.ConfigState.Objection;
+import concord.spring.config.ConfigState.Refused;
+import concord.spring.config.ConfigState.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,20 +1,17 @@
-package concord.spring;
+package concord.spring.config;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.support.AutowireCandidateResolver;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodParameter;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -35,19 +32,16 @@ import org.springframework.util.ReflectionUtils.FieldCallback;
 record Placeholder(String text, String need, Consumer<DefaultListableBeanFactory> use) {
 
     /// Finds the annotations of a bean.
-    static List<Placeholder> of(String bean, DefaultListableBeanFactory beans) {
+    static List<Placeholder> of(String bean, Beans beans) {
         List<DependencyDescriptor> targets = new ArrayList<>();
         List<Placeholder> found = new ArrayList<>();
-        Class<?> type = Objects.requireNonNullElse(beans.getType(bean, false), Object.class);
-        var definition = (RootBeanDefinition) beans.getMergedBeanDefinition(bean);
         try {
-            Method factory = definition.getResolvedFactoryMethod();
-            Executable[] constructors = ClassUtils.getUserClass(type).getDeclaredConstructors();
-            Executable[] creators = factory != null ? new Executable[] {factory} : constructors;
-            Stream.of(creators).forEach(it -> addParameters(it, creators.length == 1, targets));
+            List<Executable> creators = beans.creators(bean);
+            creators.forEach(it -> addParameters(it, creators.size() == 1, targets));
             FieldCallback addField = it -> targets.add(new DependencyDescriptor(it, true));
-            ReflectionUtils.doWithFields(type, addField, ReflectionUtils.COPYABLE_FIELDS);
-            for (Method method : methods(bean, beans)) {
+            ReflectionUtils.doWithFields(
+                    beans.type(bean), addField, ReflectionUtils.COPYABLE_FIELDS);
+            for (Method method : beans.methods(bean)) {
                 addParameters(method, method.isAnnotationPresent(Value.class), targets);
                 String need = "the properties of " + method.getName() + " must give a schedule";
                 for (Scheduled job : method.getAnnotationsByType(Scheduled.class)) {
@@ -57,7 +51,7 @@ record Placeholder(String text, String need, Consumer<DefaultListableBeanFactory
         } catch (LinkageError | IllegalStateException e) {
             // The class names an optional library that is absent.
         }
-        AutowireCandidateResolver annotations = beans.getAutowireCandidateResolver();
+        AutowireCandidateResolver annotations = beans.factory.getAutowireCandidateResolver();
         for (DependencyDescriptor target : targets) {
             if (annotations.getSuggestedValue(target) instanceof String text) {
                 String need =
@@ -67,15 +61,6 @@ record Placeholder(String text, String need, Consumer<DefaultListableBeanFactory
             }
         }
         return found;
-    }
-
-    static List<Method> methods(String bean, DefaultListableBeanFactory beans) {
-        try {
-            Class<?> type = Objects.requireNonNullElse(beans.getType(bean, false), Object.class);
-            return List.of(ReflectionUtils.getAllDeclaredMethods(type));
-        } catch (LinkageError | IllegalStateException e) {
-            return List.of(); // the class names an optional library that is absent
-        }
     }
 
     private static void addParameters(Executable of, boolean used, List<DependencyDescriptor> to) {

@@ -1,0 +1,22 @@
+package concord.spring.config;
+
+import java.util.Collection;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/// Compares the names of properties as Spring's binder does, whatever their spelling.
+final class Names {
+
+    private Names() {}
+
+    static ConfigurationPropertyName parse(String property) {
+        return ConfigurationPropertyName.adapt(property, '.');
+    }
+
+    /// Whether a property is one of some names, or below one.
+    static boolean isWithin(Collection<ConfigurationPropertyName> names, String property) {
+        return Stream.iterate(
+                        parse(property), it -> !it.isEmpty(), ConfigurationPropertyName::getParent)
+                .anyMatch(names::contains);
+    }
+}

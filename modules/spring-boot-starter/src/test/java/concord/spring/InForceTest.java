@@ -1,0 +1,173 @@
+package concord.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariConfig;
+import concord.core.Store;
+import concord.spring.config.ConfigFollower;
+import concord.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.encrypt.EncryptorFactory;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.validation.beanvalidation.MethodValidationPostProcessor;
+
+/// Changes beside other sources, Spring's own beans and proxies, which [FreshStartTest] leaves out.
+@Timeout(60)
+@ExtendWith(OutputCaptureExtension.class)
+class InForceTest {
+
+    private static final String EMBEDDED = "concord.in-memory=true spring.config.import=concord:";
+
+    @RegisterExtension final Applications applications = new Applications();
+    @TempDir Path directory;
+
+    /// Writes a key, and waits until the instance has judged it.
+    private static void put(ApplicationContext context, String name, Object value) {
+        Store store = context.getBean(Store.class);
+        long revision = store.put("config/shop/" + name, value).revision();
+        Await.until(
+                name,
+                () ->
+                        store.get("config/.accepted/shop/running").orElseThrow().modRevision()
+                                > revision);
+    }
+
+    private static Set<String> waiting(ApplicationContext context) {
+        return context.getBean(ConfigFollower.class).restartRequired().keySet();
+    }
+
+    @Test
+    void onlyWhatIsInForceIsLoggedAsChanged(CapturedOutput log) {
+        var context = applications.start(EMBEDDED + " given=1 hosts=a");
+        put(context, "given", 2);
+        put(context, "hosts", List.of("b", "c"));
+        put(context, "logging.pattern.console", "%m");
+        put(context, "spring.task.execution.pool.core-size", 3);
+
+        assertFalse(log.getAll().contains("has changed"));
+        assertTrue(log.getAll().contains("The change of given has no effect"));
+        assertEquals(Set.of("config/shop/spring.task.execution.pool.core-size"), waiting(context));
+    }
+
+    @Test
+    void springCloudsOwnRefreshBringsBackNoEncryptedValue() throws IOException {
+        String cipher = "{cipher}" + new EncryptorFactory().create("key").encrypt("local");
+        Path file =
+                Files.writeString(
+                        directory.resolve("a.properties"),
+                        "spring.config.import=concord:\nlow=" + cipher);
+        var context =
+                applications.start(
+                        "concord.in-memory=true encrypt.key=key high="
+                                + cipher
+                                + " spring.config.location="
+                                + file);
+        put(context, "low", "stored");
+        put(context, "high", "stored");
+
+        context.getBean(ContextRefresher.class).refresh();
+
+        assertEquals(
+                "stored local", context.getEnvironment().resolvePlaceholders("${low} ${high}"));
+    }
+
+    @Import(Shapes.Mail.class)
+    static class Special {
+        final Shapes.Plain shared = new Shapes.Plain();
+
+        @Bean
+        static MethodValidationPostProcessor proxies() {
+            var proxies = new MethodValidationPostProcessor();
+            proxies.setProxyTargetClass(true);
+            return proxies;
+        }
+
+        @Bean
+        Shapes.Defaults defaults() {
+            return new Shapes.Defaults(5);
+        }
+
+        @Bean
+        @ConfigurationProperties("shared")
+        Shapes.Plain shared() {
+            return shared;
+        }
+
+        @Bean
+        @ConfigurationProperties("workers")
+        ThreadPoolTaskExecutor workers() {
+            var workers = new ThreadPoolTaskExecutor();
+            workers.setQueueCapacity(7);
+            return workers;
+        }
+    }
+
+    @Test
+    void aProxiedBeanAndAnExecutorFollow() {
+        var context = applications.start(EMBEDDED, Special.class);
+        put(context, "mail.rate", 9);
+        put(context, "workers.core-pool-size", 3);
+
+        assertEquals(9, context.getBean(Shapes.Mail.class).getRate());
+        var workers = context.getBean("workers", ThreadPoolTaskExecutor.class);
+        assertEquals(3, workers.submitCompletable(workers::getCorePoolSize).join());
+        assertEquals(7, workers.getQueueCapacity());
+        assertEquals(Set.of(), waiting(context));
+    }
+
+    @Configuration
+    @Import(Shapes.Filter.class)
+    static class Keeping {
+        private final Shapes.Filter filter;
+
+        Keeping(Shapes.Filter filter) {
+            this.filter = filter;
+        }
+
+        @Bean
+        @ConfigurationProperties("pool")
+        HikariConfig pool() {
+            var pool = new HikariConfig();
+            pool.setUsername(filter.getRegex());
+            return pool;
+        }
+    }
+
+    @Test
+    void aBeanMethodThatUsesAFieldOfItsClassFollows() {
+        var context = applications.start(EMBEDDED, Keeping.class);
+        put(context, "filter.regex", "b");
+
+        assertEquals("b", context.getBean(HikariConfig.class).getUsername());
+        assertEquals(Set.of(), waiting(context));
+    }
+
+    @Test
+    void aBeanThatCannotBeCopiedIsUntouched() {
+        var context = applications.start(EMBEDDED, Special.class);
+        put(context, "shared.label", "new");
+
+        assertNull(context.getBean(Shapes.Plain.class).getLabel());
+        assertEquals(Set.of("config/shop/shared.label"), waiting(context));
+    }
+}
