@@ -99,6 +99,7 @@ class FreshStartTest {
                     new Reader(SETTERS, FOLLOWS, "mail", "mail.*"),
                     new Reader(SETTERS, FOLLOWS, "filter", "filter.*"),
                     new Reader(SETTERS, FOLLOWS, "route", "range.route.*|filter.*"),
+                    new Reader(SETTERS, FOLLOWS, "preset", "preset.*"),
                     new Reader(SETTERS, FOLLOWS, "pool", "pool.*"),
                     new Reader(
                             "beans that keep one of these, and ask it at each use",
@@ -149,6 +150,7 @@ class FreshStartTest {
                             entry("db.maximum-pool-size", "4|8|!0|!many"),
                             entry("hosts.names", "a|b,c"),
                             entry("range.route.pauses", "2s|3s,4s"),
+                            entry("preset.pauses", "5s|6s,7s"),
                             entry("range.min", "2|3|!-1"),
                             entry("port", "81|82|!http"),
                             entry("zone", "UTC|CET"),

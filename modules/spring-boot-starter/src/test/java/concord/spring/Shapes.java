@@ -165,6 +165,14 @@ class Shapes {
         }
     }
 
+    @Bean
+    @ConfigurationProperties("preset")
+    Retry preset() {
+        var preset = new Retry();
+        preset.getPauses().add(Duration.ofHours(1));
+        return preset;
+    }
+
     /// A class of another library, with values from code.
     @Bean
     @ConfigurationProperties("pool")
@@ -279,6 +287,11 @@ class Shapes {
     public static class Sale implements Shape {
         private int percent;
 
+        @Autowired
+        Sale(Defaults defaults) {
+            percent = defaults.rate();
+        }
+
         public void setPercent(int percent) {
             this.percent = percent;
         }
@@ -304,6 +317,7 @@ class Shapes {
     static String state(ApplicationContext context, String bean) {
         return switch (context.containsBean(bean) ? context.getBean(bean) : "absent") {
             case Shape it -> it.get().toString();
+            case Retry it -> it.getPauses().toString();
             case HikariConfig it ->
                     it.getJdbcUrl()
                             + it.getMaximumPoolSize()

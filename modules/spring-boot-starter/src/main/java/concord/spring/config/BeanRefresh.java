@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /// Updates the beans that a change concerns and that can follow it, and finds those that cannot.
 final class BeanRefresh {
 
     private static final System.Logger LOG = System.getLogger("concord");
+    private static final String BINDER =
+            "org.springframework.boot.context.internalConfigurationPropertiesBinder";
 
     private final ConfigurableApplicationContext context;
     private final Beans beans;
@@ -55,6 +58,9 @@ final class BeanRefresh {
                         .sorted(comparingInt(it -> inputs(it).size())) // dependencies first
                         .toList();
         List<Runnable> steps = new ArrayList<>();
+        if (!last.getSource().keySet().containsAll(next.getSource().keySet())) {
+            steps.add(this::renewBinder);
+        }
         for (String bean : concerned) {
             var subject = new Subject(beans, readers, concerned, changed);
             if (beans.isRefreshScoped(bean) || !addRebinding(bean, next, steps)) {
@@ -67,6 +73,17 @@ final class BeanRefresh {
             steps.add(() -> SpringCloud.refresh(context, announced, replaced));
         }
         return () -> steps.forEach(Runnable::run);
+    }
+
+    /// Spring's binder remembers that a prefix had no properties, and from then on skips its bean
+    /// unless that has a constructor without parameters. No public method makes it forget.
+    private void renewBinder() {
+        if (beans.factory.containsBean(BINDER)) {
+            var fields = new DirectFieldAccessor(beans.factory.getBean(BINDER));
+            if (fields.isWritableProperty("binder")) {
+                fields.setPropertyValue("binder", null);
+            }
+        }
     }
 
     /// @return false if the rehearsal has failed, perhaps because the bean rejects the change

@@ -249,7 +249,7 @@ public final class ConfigFollower implements SmartLifecycle {
             try {
                 replace(last);
                 levels.follow(context, changed);
-                refresh.prepare(next, last).run();
+                refresh.prepare(/* last= */ next, /* next= */ last).run();
             } catch (RuntimeException | Error again) {
                 LOG.log(WARNING, "Not all beans are restored: " + ConfigRefusal.reason(again));
             }
