@@ -38,6 +38,7 @@ final class Attempt {
     private final Traffic traffic;
     private final long startNanos = System.nanoTime();
     private final long stepNanos;
+    private final long strandedNanos;
     private final boolean isRepeatable;
     private final int doublings;
     private boolean isIdle;
@@ -54,6 +55,7 @@ final class Attempt {
                         NANOSECONDS.convert(timeout) / STEPS_PER_TIMEOUT,
                         SHORTEST_STEP_NANOS,
                         LONGEST_STEP_NANOS);
+        this.strandedNanos = Math.max(LONGEST_QUIET_NANOS, NANOSECONDS.convert(timeout) / 2);
         this.isRepeatable = repeat.anywhere;
         this.doublings = Math.min(abandoned, MOST_DOUBLINGS);
     }
@@ -106,7 +108,7 @@ final class Attempt {
         boolean mayMove = isRepeatable && silent >= headStart << doublings;
         // A retired connection takes no health check, so there a long silence is proof enough.
         boolean isStranded =
-                connection.isRetired() && (isIdle || silent >= LONGEST_QUIET_NANOS << doublings);
+                connection.isRetired() && (isIdle || (silent >> doublings) >= strandedNanos);
         if (mayMove
                 && (isStranded || connection.isWorthRetrying(stepNanos, traffic.silentNanos()))) {
             return false;

@@ -1,6 +1,5 @@
 package concord.client;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -48,14 +47,14 @@ class StrandedCallTest implements Observer {
                 Client client = Client.connect(server.address())) {
             client.store().put("key", Value.of(1));
             isStuck = true;
-            var patient = client.store().timeout(Duration.ofHours(1)).async().get("key");
+            var patient = client.store().timeout(Duration.ofSeconds(10)).async().get("key");
             try {
                 assertThrows(
                         ConcordException.Timeout.class,
                         () -> client.store().timeout(Duration.ofSeconds(2)).get("key"));
                 isStuck = false;
 
-                assertEquals(Value.of(1), patient.get(30, SECONDS).orElseThrow().value());
+                assertEquals(Value.of(1), patient.get().orElseThrow().value());
             } finally {
                 end.complete(true);
             }
