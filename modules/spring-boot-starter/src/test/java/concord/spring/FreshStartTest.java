@@ -243,13 +243,14 @@ class FreshStartTest {
             String name = names.get(random.nextInt(names.size()));
             String[] values = requireNonNull(VALUES.get(name)).split("\\|", -1);
             String value = values[random.nextInt(values.length)];
-            // A start judges conditions before it can refuse their transaction.
+            // A start cannot try a bean's own code, and sees conditions before it refuses anything.
             if (isDown
                     && (value.startsWith("!!")
                             || stored.toString().contains("!!")
                             || name.equals("extra"))) {
                 continue;
-            } else if (stored.containsKey(name) && random.nextInt(3) == 0) {
+            }
+            if (stored.containsKey(name) && random.nextInt(3) == 0) {
                 stored.remove(name);
                 writes.put(name, Delete.of(key(name)));
             } else {

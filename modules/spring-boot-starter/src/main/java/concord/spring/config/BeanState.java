@@ -148,8 +148,8 @@ final class BeanState {
 
     /// Of the JDK's collections, only the modifiable ones can be cloned or are concurrent.
     private static boolean isMutable(Object value) {
-        return value instanceof Map || value instanceof Collection
-                ? value instanceof Cloneable || value instanceof ConcurrentMap
+        return (value instanceof Map || value instanceof Collection)
+                ? (value instanceof Cloneable || value instanceof ConcurrentMap)
                 : hasSetters(value);
     }
 

@@ -172,10 +172,8 @@ final class Beans {
 
     /// The beans that were injected into a bean, or into the class that has its `@Bean` method.
     List<String> dependencies(String bean) {
-        return Stream.of(
-                        bean,
-                        exposed(bean),
-                        requireNonNullElse(definition(bean).getFactoryBeanName(), bean))
+        String owner = definition(bean).getFactoryBeanName();
+        return Stream.of(bean, exposed(bean), owner == null ? bean : owner)
                 .distinct()
                 .flatMap(it -> Stream.of(factory.getDependenciesForBean(it)))
                 .filter(factory::containsBeanDefinition)
