@@ -226,7 +226,7 @@ class FreshStartTest {
                 running = restarts ? start() : running;
                 View next = view(running);
                 if (restarts) {
-                    assertEquals(fresh(next.accepted), next.beans, history::toString);
+                    checkStart(next);
                 } else {
                     check(last, next, log.getOut().substring(logged));
                 }
@@ -266,6 +266,17 @@ class FreshStartTest {
                             .txn(Txn.of(writes.values().toArray(Operation[]::new)))
                             .succeeded());
         }
+    }
+
+    /// Only a condition may wait after a start, since Spring evaluates it before any trial.
+    private void checkStart(View started) {
+        Map<String, String> expected = new TreeMap<>(fresh(started.accepted));
+        Map<String, String> found = new TreeMap<>(started.beans);
+        if (started.waiting.contains("extra")) {
+            expected.remove("extra");
+            found.remove("extra");
+        }
+        assertEquals(expected, found, history::toString);
     }
 
     private void check(View last, View next, String log) {

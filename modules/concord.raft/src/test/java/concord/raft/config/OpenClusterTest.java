@@ -9,7 +9,6 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.Value;
-import concord.core.spi.MemberDiscovery;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
@@ -82,15 +81,14 @@ class OpenClusterTest {
                         SECRET,
                         BRIEFLY,
                         "cluster.members=",
-                        "cluster.discovery=custom",
+                        "cluster.discovery=dns",
+                        "cluster.dns-name=localhost:" + ports.get(0),
                         "cluster.bootstrap-expect=1",
                         "raft.host=127.0.0.1");
-        MemberDiscovery founders = () -> List.of(address(0).toString(), address(1).toString());
 
         var refused =
                 assertThrows(
-                        ConcordException.OpenFailed.class,
-                        () -> Concord.open(newcomer, List.of(), founders).close());
+                        ConcordException.OpenFailed.class, () -> Concord.open(newcomer).close());
         assertTrue(refused.toString().contains("may be there"), refused::toString);
     }
 
