@@ -8,9 +8,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,6 +56,9 @@ final class ConfigSource extends MapPropertySource {
     final List<Named> keys;
     final Host host;
     final ParsedKeys parsed;
+
+    /// The parsed names of each property, since the start compares all with every placeholder.
+    private final Map<String, List<ConfigurationPropertyName>> names = new ConcurrentHashMap<>();
 
     ConfigSource(List<Named> keys, Host host) {
         super(NAME, new LinkedHashMap<>());
@@ -177,7 +182,8 @@ final class ConfigSource extends MapPropertySource {
     /// The keys whose values the placeholders of a text use.
     Set<String> keysBehind(String text) {
         Set<ConfigurationPropertyName> used = namesIn(text);
-        return keysOf(it -> Names.isWithin(used, it));
+        return keysOf(
+                it -> !Collections.disjoint(used, names.computeIfAbsent(it, Names::withParents)));
     }
 
     /// The keys that decide some properties.

@@ -39,7 +39,7 @@ final class ConfigTrial {
     /// Fails the creation of a bean before Spring does, whose message would quote the value.
     void requireFit(String bean, ConfigSource applied) {
         for (Placeholder it : placeholders(bean)) {
-            Set<String> keys = readers.as(null, () -> applied.keysBehind(it.text()));
+            Set<String> keys = applied.keysBehind(it.text());
             Optional<String> problem =
                     keys.isEmpty() ? Optional.empty() : it.problem(beans.factory);
             if (problem.isPresent()) {

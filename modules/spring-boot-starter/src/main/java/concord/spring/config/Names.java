@@ -1,6 +1,7 @@
 package concord.spring.config;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -15,8 +16,13 @@ final class Names {
 
     /// Whether a property is one of some names, or below one.
     static boolean isWithin(Collection<ConfigurationPropertyName> names, String property) {
+        return withParents(property).stream().anyMatch(names::contains);
+    }
+
+    /// The name of a property, and all names above it.
+    static List<ConfigurationPropertyName> withParents(String property) {
         return Stream.iterate(
                         parse(property), it -> !it.isEmpty(), ConfigurationPropertyName::getParent)
-                .anyMatch(names::contains);
+                .toList();
     }
 }
