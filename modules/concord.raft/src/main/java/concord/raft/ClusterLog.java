@@ -1,7 +1,7 @@
 package concord.raft;
 
 import concord.raft.bootstrap.Participant;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.Promises;
 import concord.raft.server.RaftMember;
 import java.io.IOException;
@@ -16,7 +16,7 @@ final class ClusterLog {
     private final RaftMember raft;
     private final Participant participant;
     private final AtomicLong appliedConfiguration = new AtomicLong(-1);
-    private volatile LogCheck.End endAtStart = LogCheck.End.NONE;
+    private volatile LogEnd endAtStart = LogEnd.NONE;
 
     ClusterLog(EngineParts parts, RaftMember raft, Participant participant) {
         this.parts = parts;
@@ -25,7 +25,7 @@ final class ClusterLog {
     }
 
     /// Records where the files ended before Ratis started.
-    void startsAt(LogCheck.End end) {
+    void startsAt(LogEnd end) {
         endAtStart = end;
     }
 
@@ -34,9 +34,9 @@ final class ClusterLog {
     }
 
     /// The index comes first: entries are replaced only after the term has risen.
-    LogCheck.End end() {
+    LogEnd end() {
         long synced = parts.logMachine.progress().map(it -> it.synced().index()).orElse(-1L);
-        return new LogCheck.End(
+        return new LogEnd(
                 Math.max(synced, endAtStart.index()), Math.max(raft.term(), endAtStart.term()));
     }
 

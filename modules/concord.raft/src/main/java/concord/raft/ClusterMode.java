@@ -18,8 +18,7 @@ import concord.raft.config.OpenCluster;
 import concord.raft.config.RaftSettings;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.GroupFiles;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.LogProgress;
 import concord.raft.disk.Promises;
 import concord.raft.disk.SetAside;
@@ -111,9 +110,6 @@ final class ClusterMode implements RaftMode {
         this.rounds = new ClusterRounds(parts::stir);
         DataDirectory directory = parts.directory;
         Optional<ClusterId> known = directory.cluster();
-        if (known.isPresent()) {
-            new GroupFiles(directory, known.get()).requireAll(); // before anything listens
-        }
         NetworkSettings network = NetworkSettings.of(settings);
         network.requireFreePort();
 
@@ -130,8 +126,7 @@ final class ClusterMode implements RaftMode {
         restore = new RestoreBootstrap(self, directory, links);
         removal = new Removal(parts.node);
         if (known.isPresent()) {
-            new GroupFiles(directory, known.get())
-                    .prepare(participant.founders(known.get().toString()));
+            directory.createGroup(known.get(), participant.founders(known.get().toString()));
         }
 
         Addresses addresses = new Addresses();
@@ -284,9 +279,9 @@ final class ClusterMode implements RaftMode {
     }
 
     @Override
-    public void start(LogCheck.End end) throws IOException {
+    public void start(LogEnd end, Optional<RaftConfiguration> members) throws IOException {
         log.startsAt(end);
-        start.enter(discovery, bootstrap, restore, end, this::noteApplied);
+        start.enter(discovery, bootstrap, restore, end, members, this::noteApplied);
         lastReplayed = raft.lastLogIndex();
         elected(); // Ratis may have said so before its group was known here
     }

@@ -9,9 +9,7 @@ import concord.raft.bootstrap.Waiting;
 import concord.raft.config.OpenCluster;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.GroupFiles;
-import concord.raft.disk.LogCheck;
-import concord.raft.disk.PartialLog;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.StoredMembership;
 import concord.raft.members.ClockSync;
 import concord.raft.members.ClusterContext;
@@ -23,12 +21,10 @@ import concord.raft.peer.Timing;
 import concord.raft.read.ReadBarrier;
 import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
-import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -88,14 +84,15 @@ final class ClusterStart {
             Discovery discovery,
             Bootstrap bootstrap,
             RestoreBootstrap restore,
-            LogCheck.End end,
+            LogEnd end,
+            Optional<RaftConfiguration> newest,
             Consumer<RaftConfiguration> applied)
             throws IOException {
         Optional<ClusterId> known = directory.cluster();
         ClusterId cluster;
         parts.identity.beginRun(end.index());
         if (known.isPresent()) {
-            resume(known.get(), discovery, end, applied);
+            resume(known.get(), discovery, end, newest, applied);
             cluster = restore.await(known.get(), discovery, waiting);
         } else {
             context.raft().start();
@@ -116,41 +113,22 @@ final class ClusterStart {
     private void resume(
             ClusterId known,
             Discovery discovery,
-            LogCheck.End end,
+            LogEnd end,
+            Optional<RaftConfiguration> newest,
             Consumer<RaftConfiguration> applied)
             throws IOException {
-        new PartialLog(
-                        directory,
-                        known,
-                        self.id(),
-                        RatisConfiguration.entryMaxBytes(parts.settings))
-                .discard();
         Optional<RaftConfiguration> stored = StoredMembership.members(directory.group(known));
         stored.ifPresent(applied);
         context.identify(known);
         if (stored.isPresent()) {
-            inquire(known, stored.get(), discovery, end);
+            inquiry.ask(stored.get(), discovery);
+            inquiry.checkSoleVoter(stored.get(), newest.orElse(stored.get()), end.index());
+            Optional<ConcordException.OpenFailed> refusal = status.witness().refusal(directory);
+            if (refusal.isPresent()) {
+                throw refusal.get();
+            }
         }
-        try {
-            context.raft().start();
-        } catch (CompletionException e) {
-            throw StoredMembership.explain(directory.group(known), e);
-        }
-    }
-
-    private void inquire(
-            ClusterId known, RaftConfiguration stored, Discovery discovery, LogCheck.End end)
-            throws IOException {
-        inquiry.ask(stored, discovery);
-        inquiry.checkSoleVoter(
-                stored,
-                end.index(),
-                directory.group(known),
-                RatisConfiguration.entryMaxBytes(parts.settings));
-        Optional<ConcordException.OpenFailed> refusal = status.witness().refusal(directory);
-        if (refusal.isPresent()) {
-            throw refusal.get();
-        }
+        context.raft().start();
     }
 
     private ClusterId form(Bootstrap bootstrap, Discovery discovery) throws IOException {
@@ -169,7 +147,7 @@ final class ClusterStart {
         }
         ClusterId joined = ClusterId.parse(outcome.cluster());
         directory.join(joined);
-        new GroupFiles(directory, joined).prepare(outcome.members());
+        directory.createGroup(joined, outcome.members());
         for (Peer founder : outcome.members()) {
             bootstrap.reportedBy(founder).ifPresent(it -> parts.common.heard(founder.id(), it));
         }

@@ -22,11 +22,11 @@ import concord.raft.apply.WholeLogCopy;
 import concord.raft.commit.HeapGuard;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.LogProgress;
+import concord.raft.disk.Verdict;
 import concord.raft.leader.Seats;
 import concord.raft.message.Capabilities;
-import concord.raft.message.ClusterId;
 import concord.raft.server.RaftMember;
 import concord.raft.solo.SoloCluster;
 import java.io.IOException;
@@ -95,13 +95,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
         return mode;
     }
 
-    void start() throws IOException {
-        Optional<ClusterId> known = parts.directory.cluster();
-        mode.start(
-                known.isEmpty()
-                        ? LogCheck.End.NONE
-                        : new LogCheck(parts.directory, known.get())
-                                .require(parts.identity.promises(known.get()), parts.observer));
+    void start(Verdict.Open found) throws IOException {
+        mode.start(found.end(), found.members());
         maintenance.start();
         mode.awaitReady();
         replayWithoutLeader();
@@ -280,7 +275,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
         }
         parts.committer.disconnect();
         mode.close();
-        var end = new LogCheck.End(mode.lastLogIndex(), mode.term());
+        var end = new LogEnd(mode.lastLogIndex(), mode.term());
         mode = cluster;
         try {
             parts.snapshots.keep(NetworkSettings.keptLogBytes(networked));
@@ -290,7 +285,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
             if (why != null) { // after a failed sync, only a new start may read the log
                 throw new IOException(why);
             }
-            cluster.start(end);
+            cluster.start(end, Optional.empty());
 
             return cluster;
         } catch (IOException | RuntimeException | Error e) {

@@ -17,14 +17,17 @@ import concord.raft.config.NetworkSettings;
 import concord.raft.config.OwnIdentity;
 import concord.raft.config.RaftSettings;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.GroupFiles;
+import concord.raft.disk.DirectoryState;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.RestoredDirectory;
+import concord.raft.disk.Verdict;
+import concord.raft.disk.Verdict.Purpose;
 import concord.raft.message.Capabilities;
 import concord.raft.peer.MemberList;
 import concord.raft.recovery.ClusterRecovery;
 import concord.raft.recovery.FreshStart;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -68,20 +71,16 @@ public final class RaftEngineProvider implements EngineProvider {
     public Engine open(
             Settings settings, Machine machine, Observer observer, Surroundings surroundings) {
         NetworkSettings.checkDiscovery(settings, surroundings);
-        DataDirectory directory =
-                DataDirectory.open(
-                        settings.get(Settings.DATA_DIR),
-                        settings.get(Settings.NODE_ID),
-                        settings.get(Settings.CLUSTER_NAME));
+        DataDirectory directory = DataDirectory.lock(settings.get(Settings.DATA_DIR));
         @Nullable RaftEngine engine = null;
         try {
-            if (settings.get(ClusterSettings.AUTOPILOT)) {
-                GroupFiles.undoUnansweredJoin(directory);
-            }
+            DirectoryState state = DirectoryState.read(directory);
+            Verdict.Open found = directory.open(verdict(state, settings), observer);
+            directory.sync(found.end());
             Settings checked = ClusterSecrets.checked(settings, directory);
             engine =
                     new RaftEngine(
-                            directory.withStoredLimits(StoredCluster.resume(checked, directory)),
+                            directory.withStoredLimits(StoredCluster.resume(checked, state)),
                             new Capabilities(
                                     machine.commandFormat(),
                                     settings.get(Settings.VALUE_MAX_BYTES),
@@ -90,15 +89,29 @@ public final class RaftEngineProvider implements EngineProvider {
                             observer,
                             surroundings,
                             directory);
-            engine.start();
+            engine.start(found);
             return engine;
         } catch (IOException | RuntimeException e) {
             if (engine != null) {
                 engine.close();
             }
             directory.close();
-            throw openFailed("the data in " + directory.root() + " cannot be opened", e);
+            throw e instanceof AccessDeniedException denied
+                    ? DataDirectory.unusable(directory.root(), denied)
+                    : openFailed("the data in " + directory.root() + " cannot be opened", e);
         }
+    }
+
+    private static Verdict verdict(DirectoryState state, Settings settings) {
+        Purpose inCluster =
+                settings.get(ClusterSettings.AUTOPILOT) ? Purpose.AUTOPILOT : Purpose.CLUSTER;
+        return Verdict.of(
+                state,
+                settings.get(Settings.NODE_ID),
+                settings.get(Settings.CLUSTER_NAME),
+                ClusterSettings.isStandalone(StoredCluster.resume(settings, state))
+                        ? Purpose.STANDALONE
+                        : inCluster);
     }
 
     @Override
@@ -107,9 +120,15 @@ public final class RaftEngineProvider implements EngineProvider {
         if (!settings.get(ClusterSettings.AUTOPILOT) || !RepairAdvice.isRefusal(refusal)) {
             return false;
         }
-        try {
+        try (DataDirectory directory = DataDirectory.lock(settings.get(Settings.DATA_DIR))) {
+            // The failed start may have marked the directory.
+            DirectoryState state = DirectoryState.read(directory);
+            if (verdict(state, complete(settings)) instanceof Verdict.Refuse now
+                    && !now.isDispensable()) {
+                return false;
+            }
             Settings fresh = OwnIdentity.complete(ClusterSecrets.read(settings), Optional.empty());
-            return FreshStart.prepare(fresh, refusal, surroundings);
+            return FreshStart.prepare(fresh, state, refusal, surroundings);
         } catch (IOException | ConcordException e) {
             refusal.addSuppressed(e);
             return false;

@@ -5,7 +5,7 @@ import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.Promises;
 import concord.raft.disk.SyncedIndex;
 import concord.raft.message.ClusterId;
@@ -22,7 +22,8 @@ interface RaftMode extends AutoCloseable {
     /// Starts Raft. Blocks until a cluster is formed or joined.
     ///
     /// @param end what the member's files hold
-    void start(LogCheck.End end) throws IOException;
+    /// @param members the newest configuration in them, unless that is the stored one
+    void start(LogEnd end, Optional<RaftConfiguration> members) throws IOException;
 
     /// The open log's cluster, and its record of syncs.
     record OpenLog(ClusterId cluster, SyncedIndex synced) {}

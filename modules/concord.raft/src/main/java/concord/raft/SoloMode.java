@@ -12,12 +12,9 @@ import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
 import concord.raft.apply.LogMachine;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.GroupFiles;
-import concord.raft.disk.LogCheck;
-import concord.raft.disk.OfflineGroup;
-import concord.raft.disk.PartialLog;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.Promises;
-import concord.raft.disk.RepairAdvice;
+import concord.raft.disk.Segments;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
 import concord.raft.health.Progress;
@@ -26,11 +23,11 @@ import concord.raft.message.ClusterId;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
-import concord.raft.server.Membership;
 import concord.raft.server.RatisConfiguration;
 import concord.raft.solo.SoloCluster;
 import concord.raft.solo.SoloWriter;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +36,10 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.jspecify.annotations.Nullable;
 
 /// Runs Raft standalone: the member opens no port and is its own majority.
-///
-/// A data directory that belongs to a larger cluster is rejected. The member would wait for the
-/// others forever or, if its log does not name them yet, become a second cluster with the same id.
 final class SoloMode implements RaftMode {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
@@ -59,7 +54,6 @@ final class SoloMode implements RaftMode {
     private final Cluster cluster;
     private final EngineParts parts;
     private final LogMachine machine;
-    private final long entryMaxBytes;
     private volatile @Nullable SoloWriter writer;
     private long logEnd = -1;
     private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
@@ -67,7 +61,7 @@ final class SoloMode implements RaftMode {
     SoloMode(Settings settings, DataDirectory directory, EngineParts parts) throws IOException {
         this.parts = parts;
         this.machine = parts.logMachine;
-        this.entryMaxBytes = RatisConfiguration.entryMaxBytes(settings);
+
         String node = settings.get(Settings.NODE_ID);
         // The address is unused now, but other members may be added later.
         this.self =
@@ -87,15 +81,6 @@ final class SoloMode implements RaftMode {
                             + " and no cluster to join, but cluster.join-only is set: check"
                             + " data.dir and cluster.members");
         }
-        if (isNew || !StoredMembership.hasBegun(directory.group(id))) {
-            directory
-                    .formation()
-                    .filter(agreed -> isNew || agreed.cluster().equals(id.toString()))
-                    .ifPresent(agreed -> requireNone(agreed.others(node)));
-        }
-        if (!isNew) {
-            new GroupFiles(directory, id).prepare(List.of(self));
-        }
         parts.common.members(List.of(node));
     }
 
@@ -110,27 +95,27 @@ final class SoloMode implements RaftMode {
     }
 
     @Override
-    public synchronized void start(LogCheck.End end) throws IOException {
+    public synchronized void start(LogEnd end, Optional<RaftConfiguration> members)
+            throws IOException {
         if (isNew) {
             directory.join(id);
-            new GroupFiles(directory, id).prepare(List.of(self));
         }
-        new PartialLog(directory, id, self.id(), entryMaxBytes).refuse();
-        try (OfflineGroup group = OfflineGroup.open(directory.group(id), entryMaxBytes)) {
-            machine.open(group.storage());
-            // Before the replay: the log of a larger cluster may end in uncommitted entries.
-            RaftConfiguration members = requireAlone(group.configuration());
-            logEnd = group.lastIndex();
-            group.read(this::replay);
+        directory.createGroup(id, List.of(self));
+        Path group = directory.group(id);
+        try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.RECOVER)) {
+            machine.open(storage);
+            logEnd = end.index();
+            long lastInLog = Segments.read(group, this::replay);
             TermIndex applied = machine.lastWhole();
             if (applied != null) { // otherwise the engine has been stopped, with the reason
+                end.requireReached(applied.getIndex());
                 parts.identity.beginRun(end.index());
                 lead(
                         SoloLog.beginTerm(
-                                group,
+                                storage,
                                 self.id(),
-                                members,
-                                logEnd,
+                                members.or(() -> StoredMembership.members(group)).orElseThrow(),
+                                lastInLog,
                                 applied,
                                 RatisConfiguration.SEGMENT_BYTES));
             }
@@ -138,7 +123,7 @@ final class SoloMode implements RaftMode {
     }
 
     private void replay(LogEntryProto entry) {
-        if (entry.getIndex() > machine.getLastAppliedTermIndex().getIndex()) {
+        if (entry.getIndex() == machine.getLastAppliedTermIndex().getIndex() + 1) {
             machine.apply(entry);
         }
         if (System.nanoTime() - nextProgress > 0) {
@@ -167,33 +152,6 @@ final class SoloMode implements RaftMode {
         machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
         parts.committer.connect(started);
         parts.observer.on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
-    }
-
-    private RaftConfiguration requireAlone(Optional<RaftConfiguration> stored) {
-        if (stored.isEmpty()) {
-            throw RepairAdvice.refusal(
-                    "the list of members is missing from "
-                            + directory.segments(id)
-                            + ". Check that data.dir is complete. ");
-        }
-        requireNone(
-                Membership.names(Membership.everyone(stored.get())).stream()
-                        .filter(peer -> !peer.equals(self.id()))
-                        .toList());
-        return stored.get();
-    }
-
-    private void requireNone(List<String> others) {
-        if (!others.isEmpty()) {
-            throw new ConcordException.OpenFailed(
-                    "data.dir "
-                            + directory.root()
-                            + " belongs to a cluster with "
-                            + String.join(", ", others)
-                            + ": set cluster.members, so that this member finds them. If they"
-                            + " are permanently lost, concord cluster recover turns this member"
-                            + " into a single-member cluster");
-        }
     }
 
     /// Every acknowledged write is applied, and no other member can lead.

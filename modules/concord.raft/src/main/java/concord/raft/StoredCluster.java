@@ -5,8 +5,8 @@ import concord.core.Settings;
 import concord.core.request.Seat;
 import concord.raft.config.NetworkSettings;
 import concord.raft.disk.DataDirectory;
-import concord.raft.disk.StoredMembership;
-import concord.raft.message.ClusterId;
+import concord.raft.disk.DirectoryState;
+import concord.raft.disk.GroupState;
 import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
@@ -22,14 +22,13 @@ final class StoredCluster {
     private StoredCluster() {}
 
     /// Returns the settings of a cluster member, if the directory is that of one.
-    static Settings resume(Settings given, DataDirectory directory) throws IOException {
+    static Settings resume(Settings given, DirectoryState state) {
         if (!given.get(ClusterSettings.INITIAL_ONLY) || !ClusterSettings.isStandalone(given)) {
             return given;
         }
-        Optional<ClusterId> cluster = directory.cluster();
         List<Seat> seats =
-                cluster.map(directory::group)
-                        .flatMap(StoredMembership::members)
+                state.group()
+                        .flatMap(GroupState::applied)
                         .map(it -> Membership.of(it).seats())
                         .orElse(List.of());
         String node = given.get(Settings.NODE_ID);
@@ -45,17 +44,7 @@ final class StoredCluster {
                                             Endpoint.parse("the stored address", it.address()))));
         }
         // The log may name more members than those that were applied last.
-        return cluster.isPresent() && hasFormed(directory, cluster.get())
-                ? networked(given, Optional.empty())
-                : given;
-    }
-
-    private static boolean hasFormed(DataDirectory directory, ClusterId cluster)
-            throws IOException {
-        return directory
-                .formation()
-                .filter(it -> it.cluster().equals(cluster.toString()))
-                .isPresent();
+        return state.agreement().isPresent() ? networked(given, Optional.empty()) : given;
     }
 
     /// Returns the settings with which a standalone member is a cluster of one.

@@ -1,9 +1,12 @@
 package concord.raft;
 
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.DirectoryState;
 import concord.raft.disk.Identity;
+import concord.raft.disk.Verdict;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,6 +18,20 @@ import java.util.List;
 public final class Directories {
 
     private Directories() {}
+
+    /// Opens a directory as a cluster member does, without starting the member.
+    public static DataDirectory open(Path root, String node, String cluster) {
+        DataDirectory data = DataDirectory.lock(root);
+        try {
+            data.open(
+                    Verdict.of(DirectoryState.read(data), node, cluster, Verdict.Purpose.CLUSTER),
+                    _ -> {});
+            return data;
+        } catch (IOException e) {
+            data.close();
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /// Copies a directory, also that of a member which runs in this process, and returns the copy.
     public static Path copy(Path from, Path to) throws IOException {
@@ -56,10 +73,7 @@ public final class Directories {
 
     /// Takes back what a member has recorded outside its group, as if it had crashed earlier.
     public static void forgetPromises(Path directory) throws IOException {
-        String node = DataDirectory.owner(directory).orElseThrow();
-        try (DataDirectory data =
-                DataDirectory.open(
-                        directory, node, DataDirectory.clusterName(directory).orElseThrow())) {
+        try (DataDirectory data = DataDirectory.lock(directory)) {
             Identity identity = Identity.open(data);
             var _ = identity.promises(ClusterId.random());
             identity.save();

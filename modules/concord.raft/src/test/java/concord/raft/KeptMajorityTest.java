@@ -9,7 +9,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Member;
 import concord.core.Value;
-import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.Segments;
 import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,9 +79,7 @@ class KeptMajorityTest {
         }
         List<Integer> sizes = new ArrayList<>();
         Path group = Durable.list(directory.resolve(leader).resolve("raft")).getFirst();
-        try (OfflineGroup log = OfflineGroup.open(group, 1 << 20)) {
-            log.read(entry -> sizes.add(entry.getConfigurationEntry().getPeersCount()));
-        }
+        Segments.read(group, entry -> sizes.add(entry.getConfigurationEntry().getPeersCount()));
         assertEquals(List.of(3), sizes.stream().filter(it -> it > 0).distinct().toList());
     }
 

@@ -10,7 +10,6 @@ import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
-import concord.raft.disk.DataDirectory;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Endpoint;
@@ -45,7 +44,7 @@ class LateFounderTest {
         ClusterId id = ClusterId.random();
         for (Peer founder : founders) {
             try (var data =
-                    DataDirectory.open(directory.resolve(founder.id()), founder.id(), "test")) {
+                    Directories.open(directory.resolve(founder.id()), founder.id(), "test")) {
                 data.keepFormation(new ClusterProposal(id.toString(), "n1", founders).text());
                 if (!founder.id().equals("n3")) {
                     data.join(id);

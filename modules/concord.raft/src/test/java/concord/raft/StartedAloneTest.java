@@ -107,7 +107,7 @@ class StartedAloneTest {
     }
 
     private void leave(ClusterId id, ClusterProposal agreed, boolean hasJoined) throws IOException {
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test")) {
+        try (DataDirectory data = Directories.open(directory, "n1", "test")) {
             data.keepFormation(agreed.text());
             if (hasJoined) {
                 data.join(id);

@@ -8,8 +8,7 @@ import concord.core.ClusterSettings;
 import concord.core.Settings;
 import concord.core.spi.Surroundings;
 import concord.raft.config.RaftSettings;
-import concord.raft.disk.DataDirectory;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.message.Capabilities;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +35,7 @@ class UncheckedDiskTest {
                 new Durable(root, LogOwner.RATIS).with(RaftSettings.DISK_RESERVE, LARGEST_RESERVE);
         Settings settings = new RaftEngineProvider().complete(member.settings());
         String id = settings.get(Settings.NODE_ID);
-        var directory = DataDirectory.open(root, id, settings.get(Settings.CLUSTER_NAME));
+        var directory = Directories.open(root, id, settings.get(Settings.CLUSTER_NAME));
         try (var engine =
                         new RaftEngine(
                                 directory.withStoredLimits(settings),
@@ -47,7 +47,7 @@ class UncheckedDiskTest {
                 var links = new Links("asker", () -> "", null, 1 << 20)) {
             // Unlike RaftEngine.start, this leaves the maintenance off.
             var mode = (RaftMode) Hidden.field(engine, "mode");
-            mode.start(LogCheck.End.NONE);
+            mode.start(LogEnd.NONE, Optional.empty());
 
             var address = Endpoint.parse(id, "127.0.0.1:" + settings.get(ClusterSettings.PORT));
             String problem =

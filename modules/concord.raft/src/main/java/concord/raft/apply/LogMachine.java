@@ -111,13 +111,13 @@ public final class LogMachine extends BaseStateMachine
         getLifeCycle().startAndTransition(() -> {});
     }
 
-    /// Loads the latest snapshot and checks that the log continues from it.
+    /// Loads the latest snapshot and purges the log that it covers.
     public void open(RaftStorage storage) throws IOException {
         received = new ReceivedSnapshots(storage.getStorageDir().getRoot().toPath());
         received.deleteAll();
         snapshots.init(storage);
         load();
-        snapshots.joinLog();
+        snapshots.purgeLog();
     }
 
     /// Whether the proposing thread may apply a proposal as the next entry.

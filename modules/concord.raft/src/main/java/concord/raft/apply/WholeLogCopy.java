@@ -3,7 +3,7 @@ package concord.raft.apply;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
-import concord.raft.disk.OfflineGroup;
+import concord.raft.disk.Replay;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -39,7 +39,7 @@ public record WholeLogCopy(LogMachine source, Machine machine, SkippedEntries sk
             }
             requireRoom(machine, maxBytes);
             load(image, copy);
-            var replay = new OfflineGroup.Replay(copy, skipped::commands, state.at);
+            var replay = new Replay(copy, skipped::commands, state.at);
             ApplyStack stack = new ApplyStack();
             for (long index = state.at.getIndex() + 1; index <= last.getIndex(); index++) {
                 LogEntryProto entry = log.get(index);

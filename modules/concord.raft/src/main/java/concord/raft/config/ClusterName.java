@@ -33,7 +33,12 @@ public final class ClusterName {
         if (!given.get(ClusterSettings.INITIAL_ONLY) || !(joins || DataDirectory.hasJoined(root))) {
             return given;
         }
-        String name = DataDirectory.clusterName(root).orElseGet(() -> ask(given));
+        String name =
+                DataDirectory.clusterName(root)
+                        .orElseGet(() ->
+                                DataDirectory.isUsed(root)
+                                        ? given.get(Settings.CLUSTER_NAME)
+                                        : ask(given));
         return given.toBuilder().set(Settings.CLUSTER_NAME, name).build();
     }
 

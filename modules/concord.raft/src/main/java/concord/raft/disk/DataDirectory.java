@@ -3,22 +3,22 @@ package concord.raft.disk;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.Sync;
+import concord.core.spi.Observer;
 import concord.core.spi.ProcessLock;
 import concord.raft.bootstrap.Participant;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
+import concord.raft.peer.Peer;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A member's data directory, locked by one process at a time.
 ///
@@ -42,7 +42,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     /// The key in the `format` file that names the cluster whose Raft group has files here.
     /// Releases that do not know the key preserve it.
-    private static final String GROUP_NOTE = "group";
+    static final String GROUP_NOTE = "group";
 
     private static final String RAFT = "raft";
 
@@ -58,45 +58,25 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         this.lock = lock;
     }
 
-    /// Opens a directory, creating it if it is missing.
+    /// Locks a directory, creating it if it is missing. Its files may be used after [#open].
     ///
-    /// @throws ConcordException.OpenFailed if it is in use, is not writable, or belongs to another
-    ///   member or a newer version
-    public static DataDirectory open(Path path, String node, String cluster) {
-        return open(path, node, cluster, () -> {});
-    }
-
-    /// @param check runs under the lock, before anything is changed
-    static DataDirectory open(Path path, String node, String cluster, Runnable check) {
+    /// @throws ConcordException.OpenFailed if it is in use, or is not writable
+    public static DataDirectory lock(Path path) {
         Path root = path.toAbsolutePath().normalize();
-        @Nullable ProcessLock lock = null;
         try {
             makeDirectory(root);
-            lock = lock(root);
-            check.run();
-            new RefusalMark(root).requireNone();
-            DataDirectory directory = new DataDirectory(root, lock);
-            directory.requireFormatUnlessNew();
-            RestoredDirectory.adopt(directory, node, cluster);
-            new FormatFile(root).require(FORMAT, node, cluster);
-            new GroupReplacement(directory).settle();
-            return directory;
+            return new DataDirectory(root, acquire(root));
         } catch (IOException e) {
-            release(lock);
-            throw new ConcordException.OpenFailed(
-                    "data.dir " + root + " cannot be used: " + reason(e), e);
-        } catch (ConcordException e) {
-            release(lock);
-            throw e;
+            throw unusable(root, e);
         }
     }
 
     /// The lock files of a running member may have been deleted, so its log is asked too.
-    static ProcessLock lock(Path root) throws IOException {
+    private static ProcessLock acquire(Path root) throws IOException {
         ProcessLock lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
         try {
             for (ClusterId group : groups(root)) {
-                if (SyncedIndex.isInUse(root.resolve(RAFT).resolve(group.toString()))) {
+                if (SyncedIndex.isInUse(group(root, group))) {
                     throw inUse(root, Optional.of(0L));
                 }
             }
@@ -107,17 +87,55 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         }
     }
 
-    /// A member's first file is `format`. Without it, an `identity` is that of a deleted member.
-    private void requireFormatUnlessNew() throws IOException {
-        if (isUsed(root)) {
-            return;
-        } else if (!groups(root).isEmpty()
-                || Stream.of("cluster", "formation", "restored")
-                        .map(root::resolve)
-                        .anyMatch(Files::exists)) {
-            throw RepairAdvice.damaged(root.resolve("format"), "it is missing");
+    /// Carries out the verdict on this directory.
+    ///
+    /// @throws ConcordException.OpenFailed if that is a refusal
+    public Verdict.Open open(Verdict verdict, Observer observer) throws IOException {
+        switch (verdict) {
+            case Verdict.Refuse refusal -> throw refusal.failure();
+            case Verdict.Open open -> {
+                for (Repair repair : open.repairs()) {
+                    repair.apply(this, observer);
+                }
+                return open;
+            }
         }
-        Files.deleteIfExists(root.resolve(Identity.FILE));
+    }
+
+    /// Makes durable all that a start has found, since the last process may not have synced it.
+    public void sync(LogEnd end) throws IOException {
+        Optional<Path> found =
+                cluster()
+                        .map(this::group)
+                        .filter(it -> Files.isDirectory(Segments.directoryOf(it)));
+        if (found.isPresent()) {
+            Path group = found.get();
+            new ReceivedSnapshots(group).settle();
+            TailRepair.sync(Segments.directoryOf(group));
+            SyncedIndex.Note synced = SyncedIndex.read(group);
+            if (end.index() > synced.index()) {
+                try (SyncedIndex note = new SyncedIndex(group, synced.hasBatches())) {
+                    note.raise(end.index());
+                }
+            }
+        }
+    }
+
+    /// Creates the files of a group that has not started, and then records them. Ratis treats
+    /// missing files as never written, but a recorded file that is missing was lost.
+    ///
+    /// @param founders the initial members; empty if this member learns them from the leader
+    public void createGroup(ClusterId cluster, Collection<Peer> founders) throws IOException {
+        long term =
+                formation()
+                        .filter(it -> it.isAddedTo(cluster.toString()))
+                        .map(ClusterProposal::term)
+                        .orElse(0L);
+        StoredMembership.keep(group(cluster), founders, term);
+        Sync.force(group(cluster));
+        Sync.force(raft());
+        Sync.force(root);
+        noteGroup(cluster);
     }
 
     private static ConcordException inUse(Path root, Optional<Long> holder) {
@@ -170,54 +188,23 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     }
 
     /// The cluster that the member belongs to, if it belongs to one.
-    ///
-    /// @throws ConcordException.OpenFailed if the record disagrees with the log
     public Optional<ClusterId> cluster() throws IOException {
-        Path path = root.resolve("cluster");
-        Optional<ClusterId> recorded = read(path, text -> ClusterId.parse(text.strip()));
-        List<ClusterId> groups = groups(root);
-        if (recorded.isPresent()) {
-            ClusterId id = recorded.get();
-            // Otherwise the member would start an empty log next to its real one.
-            if (!groups.isEmpty()
-                    && !groups.contains(id)
-                    && !Files.isDirectory(new GroupReplacement(this).staged(id))) {
-                throw RepairAdvice.damaged(
-                        path,
-                        "it names the cluster " + id + ", but the log is of " + groups.getFirst());
-            }
-            return recorded;
-        }
-        // A directory without this file has a single Raft group, named after its cluster.
-        if (groups.size() > 1) {
-            throw new ConcordException.OpenFailed(
-                    "data.dir "
-                            + root
-                            + " has logs of several clusters and no record of which one it"
-                            + " belongs to ("
-                            + groups
-                            + "): restore the file 'cluster' from a backup of the directory");
-        }
-        if (groups.isEmpty()
-                && new FormatFile(root).get(GROUP_NOTE).filter(it -> !it.isEmpty()).isPresent()) {
-            throw RepairAdvice.damaged(path, "it is missing, and so is the log");
-        }
-        return groups.stream().findFirst();
+        Optional<ClusterId> recorded = clusterFile().get();
+        return recorded.isPresent() ? recorded : groups(root).stream().findFirst();
+    }
+
+    SmallFile<ClusterId> clusterFile() throws IOException {
+        return SmallFile.readText(root.resolve("cluster"), text -> ClusterId.parse(text.strip()));
     }
 
     /// The clusters of which a directory has a log, whatever the state of its other files.
     public static List<ClusterId> groups(Path root) throws IOException {
-        Path raft = root.resolve(RAFT);
-        if (!Files.isDirectory(raft)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(raft)) {
-            return files.filter(Files::isDirectory)
-                    .map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> GROUP.matcher(name).matches())
-                    .map(ClusterId::parse)
-                    .toList();
-        }
+        return list(root.resolve(RAFT)).stream()
+                .filter(Files::isDirectory)
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> GROUP.matcher(name).matches())
+                .map(ClusterId::parse)
+                .toList();
     }
 
     /// Durably records the cluster that the member belongs to.
@@ -234,8 +221,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     @Override
     public Optional<ClusterProposal> formation() throws IOException {
-        return read(
-                root.resolve("formation"), it -> ClusterProposal.read(SummedLine.readOrPlain(it)));
+        return DirectoryState.Formation.read(root).get().map(DirectoryState.Formation::agreed);
     }
 
     @Override
@@ -256,7 +242,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         FormatFile format = new FormatFile(root);
         String name = Settings.VALUE_MAX_BYTES.name();
         long now = settings.get(Settings.VALUE_MAX_BYTES);
-        long largest = format.number(name);
+        long largest = Long.parseLong(format.get(name).orElse("0"));
         if (now > largest) {
             format.put(name, Long.toString(now));
         }
@@ -266,14 +252,9 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
                 .build();
     }
 
-    /// Whether the files of this cluster's Raft group were recorded as durably created.
-    boolean hasHad(ClusterId group) throws IOException {
-        return new FormatFile(root).get(GROUP_NOTE).filter(group.toString()::equals).isPresent();
-    }
-
     /// Durably records that the group's files exist.
     void noteGroup(ClusterId group) throws IOException {
-        if (!hasHad(group)) {
+        if (!new FormatFile(root).get(GROUP_NOTE).equals(Optional.of(group.toString()))) {
             new FormatFile(root).put(GROUP_NOTE, group.toString());
         }
     }
@@ -289,7 +270,11 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     /// The directory of a cluster's Raft group.
     public Path group(ClusterId cluster) {
-        return Files.isDirectory(restored()) ? restored() : raft().resolve(cluster.toString());
+        return Files.isDirectory(restored()) ? restored() : group(root, cluster);
+    }
+
+    static Path group(Path root, ClusterId cluster) {
+        return root.resolve(RAFT).resolve(cluster.toString());
     }
 
     /// Holds a restored group until its cluster has an id, since Ratis starts all in [#raft].
@@ -299,26 +284,20 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     /// The directory of a cluster's log segments.
     public Path segments(ClusterId cluster) {
-        return group(cluster).resolve("current");
+        return Segments.directoryOf(group(cluster));
     }
 
     public Path repaired() {
         return root.resolve("repaired");
     }
 
-    /// Parses a small text file, if it exists.
-    ///
-    /// @throws ConcordException.OpenFailed if the parser rejects it
-    static <T> Optional<T> read(Path path, Function<String, T> parser) throws IOException {
-        if (!Files.exists(path)) {
-            return Optional.empty();
+    /// The content of a directory, sorted; none if it is missing.
+    static List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
         }
-        try {
-            return Optional.of(parser.apply(Files.readString(path)));
-        } catch (CharacterCodingException e) {
-            throw RepairAdvice.damaged(path, "it is not UTF-8");
-        } catch (IllegalArgumentException | ConcordException e) {
-            throw RepairAdvice.damaged(path, String.valueOf(e.getMessage()));
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.sorted().toList();
         }
     }
 
@@ -329,6 +308,12 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         Sync.replace(temporary, path);
     }
 
+    /// The failure of a start that cannot read or write a file.
+    public static ConcordException.OpenFailed unusable(Path root, IOException e) {
+        return new ConcordException.OpenFailed(
+                "data.dir " + root + " cannot be used: " + reason(e), e);
+    }
+
     private static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied ->
@@ -337,12 +322,6 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
                     other.getReason() == null ? other.toString() : other.getReason();
             default -> String.valueOf(e.getMessage());
         };
-    }
-
-    private static void release(@Nullable ProcessLock lock) {
-        if (lock != null) {
-            lock.close();
-        }
     }
 
     @Override

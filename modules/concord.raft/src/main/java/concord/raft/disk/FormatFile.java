@@ -1,9 +1,9 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
+import concord.core.Settings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,84 +14,31 @@ import java.util.TreeMap;
 /// Unknown names are preserved.
 final class FormatFile {
 
-    private final Path root;
     private final Path path;
 
     /// @param root the data directory
     FormatFile(Path root) {
-        this.root = root;
         this.path = root.resolve("format");
     }
 
-    /// Validates the file, or creates it if it is missing.
-    ///
-    /// @throws ConcordException.OpenFailed if the directory belongs to another member or has a
-    ///   newer format
-    void require(String format, String node, String cluster) throws IOException {
-        Map<String, String> ours =
-                Map.of("format", format, "node.id", node, "cluster.name", cluster);
-        if (!Files.exists(path)) {
-            write(ours);
-            return;
-        }
-        Map<String, String> theirs = read();
-        String written = required(theirs, "format");
-        if (!written.equals(format)) {
-            throw new ConcordException.OpenFailed(
-                    path
-                            + " has format '"
-                            + written
-                            + "'; this version of Concord reads "
-                            + format
-                            + ": run the version that wrote it, or a newer one");
-        }
-        for (String name : new String[] {"node.id", "cluster.name"}) {
-            String theirsValue = required(theirs, name);
-            if (!theirsValue.equals(ours.get(name))) {
-                throw new ConcordException.OpenFailed(
-                        "data.dir "
-                                + root
-                                + " belongs to "
-                                + name
-                                + " '"
-                                + theirsValue
-                                + "', but "
-                                + name
-                                + " is '"
-                                + ours.get(name)
-                                + "': set it back, or use another data.dir. The name is stored in "
-                                + path);
-            }
-        }
+    void create(String node, String cluster) throws IOException {
+        write(Map.of("format", DataDirectory.FORMAT, "node.id", node, "cluster.name", cluster));
     }
 
-    private String required(Map<String, String> values, String name) {
-        String value = values.get(name);
-        if (value == null) {
-            throw RepairAdvice.damaged(path, "it has no " + name);
-        }
-        return value;
-    }
-
-    /// A number, or 0 if it is absent.
-    long number(String name) throws IOException {
-        return DataDirectory.read(path, text -> Long.valueOf(parse(text).getOrDefault(name, "0")))
-                .orElse(0L);
-    }
-
+    /// A missing or damaged file has no values. The [Verdict] reports it.
     Optional<String> get(String name) throws IOException {
-        return Optional.ofNullable(read().get(name));
+        return read().value().map(it -> it.get(name));
     }
 
     /// Sets one value, durably, and keeps the others.
     void put(String name, String value) throws IOException {
-        Map<String, String> values = read();
+        Map<String, String> values = read().get().orElseThrow();
         values.put(name, value);
         write(values);
     }
 
-    private Map<String, String> read() throws IOException {
-        return DataDirectory.read(path, FormatFile::parse).orElseThrow();
+    SmallFile<Map<String, String>> read() throws IOException {
+        return SmallFile.readText(path, FormatFile::parse);
     }
 
     private static Map<String, String> parse(String text) {
@@ -104,6 +51,14 @@ final class FormatFile {
             if (equals > 0) {
                 values.put(line.substring(0, equals), line.substring(equals + 1));
             }
+        }
+        if (values.getOrDefault("format", DataDirectory.FORMAT).equals(DataDirectory.FORMAT)) {
+            for (String name : List.of("format", "node.id", "cluster.name")) {
+                if (!values.containsKey(name)) {
+                    throw new IllegalArgumentException("it has no " + name);
+                }
+            }
+            var unused = Long.parseLong(values.getOrDefault(Settings.VALUE_MAX_BYTES.name(), "0"));
         }
         return values;
     }

@@ -3,7 +3,6 @@ package concord.raft.disk;
 import concord.core.file.Sync;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,7 +26,15 @@ public final class GroupReplacement {
 
     public GroupReplacement(DataDirectory directory) {
         this.directory = directory;
-        this.staging = directory.root().resolve("recovering");
+        this.staging = staging(directory.root());
+    }
+
+    static Path staging(Path root) {
+        return root.resolve("recovering");
+    }
+
+    boolean isUnfinished() {
+        return Files.isDirectory(staging);
     }
 
     /// The staging directory of the new group.
@@ -57,12 +64,11 @@ public final class GroupReplacement {
 
     /// Completes or rolls back a replacement that a crash interrupted.
     void settle() throws IOException {
-        if (!Files.isDirectory(staging)) {
-            return;
-        }
+
         Optional<ClusterId> decided =
                 directory.cluster().filter(id -> Files.isDirectory(staged(id)));
         if (decided.isPresent()) {
+            directory.noteGroup(decided.get());
             moveOld();
             move(staged(decided.get()), directory.group(decided.get()));
             directory.dropFormation();
@@ -74,11 +80,8 @@ public final class GroupReplacement {
         if (Files.isDirectory(directory.restored())) {
             move(directory.restored(), directory.root().resolve("replaced/restored"));
         }
-        try (DirectoryStream<Path> groups =
-                Files.newDirectoryStream(directory.raft(), Files::isDirectory)) {
-            for (Path group : groups) {
-                move(group, directory.root().resolve("replaced").resolve(group.getFileName()));
-            }
+        for (ClusterId old : DataDirectory.groups(directory.root())) {
+            move(directory.group(old), replaced(old));
         }
     }
 

@@ -2,7 +2,6 @@ package concord.raft.disk;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.raft.message.ClusterId;
 import concord.raft.message.Json;
@@ -30,7 +29,7 @@ public final class Identity {
     static final String FILE = "identity";
 
     /// The key in the [FormatFile] that shows that this file must exist.
-    private static final String NOTE = "directory";
+    static final String NOTE = "directory";
 
     /// Enough for the voters and for many that have left, whose copies may still return.
     private static final int KEPT_SIGHTINGS = 32;
@@ -69,21 +68,25 @@ public final class Identity {
         json.path("sightings").forEachEntry((name, it) -> sightings.put(name, Sighting.read(it)));
     }
 
-    /// Reads the identity of a directory, or gives it one.
-    ///
-    /// @throws ConcordException.OpenFailed if the file is damaged, lost or from another directory
+    /// The part of the file that the [Verdict] needs.
+    record Summary(String directory, String cluster, Promises promises) {}
+
+    static SmallFile<Summary> summary(Path root) throws IOException {
+        Path path = root.resolve(FILE);
+        return SmallFile.readText(
+                path,
+                text -> {
+                    Identity found = parse(path, text);
+                    return new Summary(found.directory, found.cluster, found.promises);
+                });
+    }
+
+    /// Reads the identity of a directory that has passed the [Verdict], or gives it one.
     public static Identity open(DataDirectory data) throws IOException {
         Path path = data.root().resolve(FILE);
         FormatFile format = new FormatFile(data.root());
         Optional<String> noted = format.get(NOTE);
-        Optional<Identity> found = DataDirectory.read(path, text -> parse(path, text));
-        if (noted.isPresent() && !noted.equals(found.map(Identity::directory))) {
-            throw RepairAdvice.damaged(
-                    path,
-                    found.isEmpty()
-                            ? "it is missing"
-                            : "its id differs from that in " + path.resolveSibling("format"));
-        }
+        Optional<Identity> found = SmallFile.readText(path, text -> parse(path, text)).get();
         Identity identity = found.isPresent() ? found.get() : create(data);
         if (noted.isEmpty() && found.isPresent()) {
             format.put(NOTE, identity.directory);

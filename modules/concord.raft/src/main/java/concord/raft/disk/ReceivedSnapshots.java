@@ -85,14 +85,21 @@ public record ReceivedSnapshots(Path group) {
         }
     }
 
+    /// The directory that has the current snapshots, also before [#settle].
+    Path current() throws IOException {
+        for (Path each :
+                Stream.concat(Stream.of(group.resolve(SNAPSHOTS)), aside().reversed().stream())
+                        .toList()) {
+            if (!SnapshotFiles.in(each).isEmpty()) {
+                return each;
+            }
+        }
+        return group.resolve(SNAPSHOTS);
+    }
+
     private List<Path> aside() throws IOException {
-        if (!Files.isDirectory(group)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(group)) {
-            return files.filter(it -> it.getFileName().toString().startsWith(SNAPSHOTS + ".tmp"))
-                    .sorted()
-                    .toList();
-        }
+        return DataDirectory.list(group).stream()
+                .filter(it -> it.getFileName().toString().startsWith(SNAPSHOTS + ".tmp"))
+                .toList();
     }
 }

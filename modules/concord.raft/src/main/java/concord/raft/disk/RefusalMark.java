@@ -1,12 +1,12 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.core.log.QueuedLogger;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// The file that keeps a data directory from being opened again. It holds the reason, or nothing if
 /// the member's state has differed from that of the majority. 0.3.0 obeys it too.
@@ -41,23 +41,25 @@ public record RefusalMark(Path root) {
         }
     }
 
-    /// @throws ConcordException.OpenFailed if the mark is set
-    void requireNone() throws IOException {
+    Optional<String> read() throws IOException {
+        return SmallFile.read(
+                        root.resolve(FILE), it -> new String(it, StandardCharsets.UTF_8).strip())
+                .value();
+    }
+
+    /// What a mark with this text means.
+    Verdict.Refuse refusal(String why) {
         Path mark = root.resolve(FILE);
-        if (Files.exists(mark)) {
-            String why = new String(Files.readAllBytes(mark), StandardCharsets.UTF_8).strip();
-            if (why.contains(RepairAdvice.ONLY_COPY)) {
-                throw RepairAdvice.refusal("this member was stopped because " + why + ". ");
-            }
-            throw RepairAdvice.refusal(
-                    "this member was stopped because %s. It must not serve again. %s. Only if no other copy is left, delete %s to use this data anyway"
-                            .formatted(
-                                    why.isEmpty()
-                                            ? "its state differed from that of the majority"
-                                            : why,
-                                    RepairAdvice.REBUILD,
-                                    mark),
-                    null);
-        }
+        String reason =
+                "this member was stopped because "
+                        + (why.isEmpty() ? "its state differed from that of the majority" : why);
+        return why.contains(RepairAdvice.ONLY_COPY)
+                ? new Verdict.Refuse(mark, reason, RepairAdvice.CHOOSE, false)
+                : new Verdict.Refuse(
+                        mark,
+                        reason,
+                        "It must not serve again. %s. Only if no other copy is left, delete %s to use this data anyway"
+                                .formatted(RepairAdvice.REBUILD, mark),
+                        true);
     }
 }

@@ -2,9 +2,11 @@ package concord.raft.disk;
 
 import concord.core.ConcordException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The refusals of a bad data directory, with the instructions for rebuilding its member.
+/// The advice for a bad data directory. It gives up no data that a simple step would keep.
 ///
 /// A cluster member must not simply restart under its old name with an empty directory or an older
 /// copy: the others rely on the entries that it has acknowledged.
@@ -14,13 +16,25 @@ public final class RepairAdvice {
     public static final String REJOIN =
             "start it with cluster.join-only and the others in cluster.members or discovery, and add it again (concord cluster add)";
 
-    public static final String REBUILD =
+    private static final String REPLACE =
             "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
                     + " cluster, remove this member (concord cluster remove), "
                     + REJOIN
                     + ". It receives all data from the others. The autopilot does all that by"
-                    + " itself while they have a majority, unless the cluster was recovered or formed anew."
-                    + " Start a standalone member, and restore a backup (concord backup restore)";
+                    + " itself while they have a majority, unless the cluster was recovered or formed anew.";
+
+    public static final String REBUILD =
+            REPLACE + " Start a standalone member, and restore a backup (concord backup restore)";
+
+    static final String IF_LOST =
+            "Check the disk, and that data.dir is complete. If that does not help: " + REBUILD;
+
+    static final String RECOVER_ALL =
+            rebuildOr("this member keeps all its data with concord cluster recover --lost '*'");
+
+    static final String RECOVER_REST =
+            rebuildOr(
+                    "concord cluster recover --lost '*' goes on with what is left, unless you have a newer backup (concord backup restore)");
 
     /// Part of a refusal that only an operator may end.
     public static final String ONLY_COPY =
@@ -33,7 +47,7 @@ public final class RepairAdvice {
             "If several members were put back, it may hold the only copy of some writes: then keep it, and follow "
                     + PROCEDURE;
 
-    private static final String CHOOSE =
+    static final String CHOOSE =
             "Keep it, and choose between its history and that of the others. To go on with this one,"
                     + " stop all members, delete the file '"
                     + RefusalMark.FILE
@@ -52,39 +66,44 @@ public final class RepairAdvice {
 
     private RepairAdvice() {}
 
-    /// The refusal of a bad directory.
+    /// The advice for a step that is safe on every member.
+    static String keepAll(String step) {
+        return "To keep all data, " + step;
+    }
+
+    /// The advice for a step that is safe only if no other member relies on this one.
+    static String rebuildOr(String step) {
+        return "Check the disk, and that data.dir is complete. If other members have the data: "
+                + REPLACE
+                + " If none has, keep data.dir, and "
+                + step;
+    }
+
+    static String moveAway(List<Path> files) {
+        return files.stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(" and ", "move ", " out of data.dir"));
+    }
+
+    static String rename(Path file, Path proper) {
+        return "rename " + file + " to " + proper.getFileName();
+    }
+
+    /// The failure of a member that another one has found to be wrong.
     ///
     /// @param finding what is wrong, ready to be followed by the instructions
     public static ConcordException.OpenFailed refusal(String finding) {
-        return refusal(finding + (finding.contains(ONLY_COPY) ? CHOOSE : REBUILD), null);
+        return finding.contains(ONLY_COPY)
+                ? new ConcordException.OpenFailed(finding + CHOOSE)
+                : dispensable(finding + REBUILD, null);
     }
 
-    /// The refusal of a bad directory, with instructions of its own.
-    public static ConcordException.OpenFailed refusal(String message, @Nullable Throwable cause) {
+    static ConcordException.OpenFailed dispensable(String message, @Nullable Throwable cause) {
         return new ConcordException.OpenFailed(message, new BadDirectory(cause));
     }
 
     /// Whether a start has failed because of a bad directory, which the cluster can do without.
     public static boolean isRefusal(Throwable failure) {
-        return failure.getCause() instanceof BadDirectory
-                && !String.valueOf(failure.getMessage()).contains(ONLY_COPY);
-    }
-
-    /// The refusal to start with a damaged file.
-    static ConcordException.OpenFailed damaged(Path file, String why) {
-        return refusal(
-                "the file %s is damaged: %s. Nothing was changed. Check the disk. If the file cannot be corrected: "
-                        .formatted(file, why));
-    }
-
-    /// The refusal to start with a damaged segment.
-    static ConcordException.OpenFailed damagedLog(Path segment, long offset) {
-        return refusal(
-                "the log is damaged: "
-                        + segment
-                        + " at offset "
-                        + offset
-                        + " does not hold what was written there. Acknowledged writes may be"
-                        + " affected, so nothing was changed. Check the disk. ");
+        return failure.getCause() instanceof BadDirectory;
     }
 }

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.MD5FileUtil;
 
@@ -31,10 +30,10 @@ public final class RestoredDirectory {
     private static final TermIndex START = TermIndex.valueOf(1, 1);
 
     /// The key in the [FormatFile] that is set from the restore until the first start.
-    private static final String STAGE = "restore";
+    static final String STAGE = "restore";
 
-    private static final String UNFINISHED = "unfinished";
-    private static final String UNUSED = "unused";
+    static final String UNFINISHED = "unfinished";
+    static final String UNUSED = "unused";
     private static final String UNUSED_ALONE = "unused-alone";
 
     private static final String NOTE = "reunion";
@@ -54,15 +53,13 @@ public final class RestoredDirectory {
             throw notEmpty(root);
         }
         ClusterId id = peers.size() == 1 ? ClusterId.random() : commonId(name + peers, image);
-        try (var directory = DataDirectory.open(root, self.id(), name, () -> requireUnused(root))) {
+        try (var directory = DataDirectory.lock(root)) {
+            // Another process may have filled the directory before this one took the lock.
+            if (DataDirectory.isUsed(root)) {
+                throw notEmpty(root);
+            }
+            new FormatFile(root).create(self.id(), name);
             write(directory, id, self, peers, image);
-        }
-    }
-
-    /// Another process may have filled the directory before this one took the lock.
-    private static void requireUnused(Path root) {
-        if (DataDirectory.isUsed(root)) {
-            throw notEmpty(root);
         }
     }
 
@@ -114,12 +111,9 @@ public final class RestoredDirectory {
 
     /// An empty volume has `lost+found`.
     private static List<Path> content(Path root) throws IOException {
-        if (!Files.isDirectory(root)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(root)) {
-            return files.filter(file -> !file.endsWith("lost+found")).toList();
-        }
+        return DataDirectory.list(root).stream()
+                .filter(file -> !file.endsWith("lost+found"))
+                .toList();
     }
 
     private static String stage(Path root) throws IOException {
@@ -145,28 +139,17 @@ public final class RestoredDirectory {
 
     /// Gives a restored directory the cluster name of its first start, and a sole member its own
     /// name too. etcd's guides restore with other names than they start with.
-    ///
-    /// @throws ConcordException.OpenFailed if the restore was interrupted
     static void adopt(DataDirectory directory, String node, String cluster) throws IOException {
-        Path root = directory.root();
-        FormatFile format = new FormatFile(root);
-        String stage = stage(root);
-        if (stage.equals(UNFINISHED)) {
-            throw new ConcordException.OpenFailed(
-                    "the restore into " + root + " was interrupted: empty it, and restore again");
+        FormatFile format = new FormatFile(directory.root());
+        Path group = directory.group(directory.cluster().orElseThrow());
+        List<Peer> peers = members(group);
+        if (peers.size() == 1) {
+            StoredMembership.replace(
+                    group, List.of(new Peer(node, peers.getFirst().address())), START);
+            format.put(Settings.NODE_ID.name(), node);
         }
-        if (stage.startsWith(UNUSED)) {
-            Path group = directory.group(directory.cluster().orElseThrow());
-            List<Peer> peers = members(group);
-            if (peers.size() == 1) {
-                StoredMembership.replace(
-                        group, List.of(new Peer(node, peers.getFirst().address())), START);
-                format.put(Settings.NODE_ID.name(), node);
-            }
-            format.put(Settings.CLUSTER_NAME.name(), cluster);
-            format.require(DataDirectory.FORMAT, node, cluster);
-            format.put(STAGE, "");
-        }
+        format.put(Settings.CLUSTER_NAME.name(), cluster);
+        format.put(STAGE, "");
     }
 
     /// The members that a group was restored with.
@@ -184,8 +167,12 @@ public final class RestoredDirectory {
 
     /// What this member has stored of that agreement.
     public static Optional<JsonNode> note(DataDirectory directory) throws IOException {
-        return DataDirectory.read(
-                directory.root().resolve(NOTE),
+        return noteFile(directory.root()).get();
+    }
+
+    static SmallFile<JsonNode> noteFile(Path root) throws IOException {
+        return SmallFile.readText(
+                root.resolve(NOTE),
                 it -> Json.read(SummedLine.readOrPlain(it).getBytes(StandardCharsets.UTF_8)));
     }
 

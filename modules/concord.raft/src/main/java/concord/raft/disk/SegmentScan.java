@@ -2,7 +2,9 @@ package concord.raft.disk;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -31,6 +33,7 @@ final class SegmentScan {
     private final byte[] bytes;
     private final int lastNonZero;
     private final long syncedIndex;
+    private final List<ByteBuffer> entries = new ArrayList<>();
     private long lastIndex;
     private long lastTerm;
     private int validBytes;
@@ -63,40 +66,29 @@ final class SegmentScan {
         record Damaged(long offset) implements Finding {}
     }
 
-    /// Scans a segment that was fully synced.
-    static Finding scan(byte[] bytes, long startIndex) {
-        return scan(bytes, startIndex, Long.MAX_VALUE);
-    }
+    /// How far a segment is intact.
+    ///
+    /// @param last its last intact entry; the index before its first if it has none
+    /// @param bytes the offset after that entry
+    /// @param entries the protobuf of each intact entry
+    record Extent(Finding finding, TermIndex last, long bytes, List<ByteBuffer> entries) {}
 
     /// Scans a segment.
     ///
     /// @param bytes the file
     /// @param startIndex the index of its first entry, from its name
+    /// @param endIndex the index after which Ratis reads no more, from its name
     /// @param syncedIndex the last entry that is known to have been synced
-    static Finding scan(byte[] bytes, long startIndex, long syncedIndex) {
-        return new SegmentScan(bytes, startIndex, syncedIndex).scan();
-    }
-
-    /// How far a segment is intact.
-    ///
-    /// @param last its last intact entry; the index before its first if it has none
-    /// @param bytes the offset after that entry
-    record Extent(Finding finding, TermIndex last, long bytes) {}
-
-    /// Scans a segment, and finds the end of its entries.
-    static Extent measure(byte[] bytes, long startIndex, long syncedIndex) {
+    static Extent measure(byte[] bytes, long startIndex, long endIndex, long syncedIndex) {
         SegmentScan scan = new SegmentScan(bytes, startIndex, syncedIndex);
         return new Extent(
-                scan.scan(), TermIndex.valueOf(scan.lastTerm, scan.lastIndex), scan.validBytes);
+                scan.scan(endIndex),
+                TermIndex.valueOf(scan.lastTerm, scan.lastIndex),
+                scan.validBytes,
+                scan.entries);
     }
 
-    /// Whether a segment is intact, and ends before an index.
-    static boolean endsBefore(long index, byte[] bytes, long startIndex) {
-        SegmentScan scan = new SegmentScan(bytes, startIndex, Long.MAX_VALUE);
-        return scan.scan() instanceof Finding.Whole && scan.lastIndex < index;
-    }
-
-    private Finding scan() {
+    private Finding scan(long endIndex) {
         int offset = HEADER.length;
         if (lastNonZero < offset) {
             boolean partialHeader =
@@ -108,7 +100,7 @@ final class SegmentScan {
             return new Finding.Damaged(0);
         }
         validBytes = offset;
-        while (offset <= lastNonZero) {
+        while (offset <= lastNonZero && lastIndex < endIndex) {
             int end = endOfValidEntry(offset, lastIndex + 1);
             if (end < 0) {
                 return wasSynced(offset)
@@ -116,7 +108,10 @@ final class SegmentScan {
                         : new Finding.Torn(offset, lastNonZero + 1L - offset);
             }
             lastIndex++;
-            lastTerm = Objects.requireNonNull(frame(offset)).term();
+            Frame frame = Objects.requireNonNull(frame(offset));
+            entries.add(
+                    ByteBuffer.wrap(bytes, frame.bodyOffset, frame.crcOffset - frame.bodyOffset));
+            lastTerm = frame.term();
             validBytes = end;
             offset = end;
         }
@@ -124,9 +119,9 @@ final class SegmentScan {
     }
 
     /// The end of the entry at `offset`, or -1 if there is no valid entry.
-    private int endOfValidEntry(int offset, long minIndex) {
+    private int endOfValidEntry(int offset, long maxIndex) {
         Frame frame = frame(offset);
-        if (frame == null || !frame.hasIndex(minIndex, minIndex + INDEX_WINDOW)) {
+        if (frame == null || !frame.hasIndex(lastIndex + 1, maxIndex)) {
             return -1;
         }
         int written = ByteBuffer.wrap(bytes).getInt(frame.crcOffset);
@@ -149,7 +144,7 @@ final class SegmentScan {
 
     private int nextValidEntry(int offset) {
         for (int at = offset + 1; at <= lastNonZero; at++) {
-            if (bytes[at] != 0 && endOfValidEntry(at, lastIndex + 1) >= 0) {
+            if (bytes[at] != 0 && endOfValidEntry(at, lastIndex + 1 + INDEX_WINDOW) >= 0) {
                 return at;
             }
         }

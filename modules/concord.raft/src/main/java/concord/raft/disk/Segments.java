@@ -1,21 +1,23 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
-import concord.core.file.Sync;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 
 /// The segment files of a Raft log.
 ///
 /// @param directory their directory
 /// @param all the segments in log order
-record Segments(Path directory, List<Segment> all) {
+public record Segments(Path directory, List<Segment> all) {
 
     /// A segment file.
     ///
@@ -30,7 +32,20 @@ record Segments(Path directory, List<Segment> all) {
 
         /// Renames an open segment, which marks it as complete.
         void closeAt(long last) throws IOException {
-            Files.move(path, path.resolveSibling("log_" + first + "-" + last));
+            Files.move(path, closedPath(last));
+        }
+
+        Path closedPath(long last) {
+            return path.resolveSibling("log_" + first + "-" + last);
+        }
+
+        /// Whether the name has a suffix, such as `.bak`. Ratis would read the file all the same.
+        boolean isCopy() {
+            return path.getFileName().toString().contains(".");
+        }
+
+        SegmentScan.Extent scan(long syncedIndex) throws IOException {
+            return SegmentScan.measure(Files.readAllBytes(path), first, last, syncedIndex);
         }
 
         boolean isOpen() {
@@ -38,23 +53,27 @@ record Segments(Path directory, List<Segment> all) {
         }
     }
 
-    private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
+    private static final Pattern NAME =
+            Pattern.compile("log_(?:inprogress_(\\d+)(?:\\..*)?|(\\d+)-(\\d+))");
+
+    static Path directoryOf(Path group) {
+        return group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME);
+    }
 
     /// The segments in a directory; none if it is missing.
     static Segments in(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return new Segments(directory, List.of());
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return new Segments(
-                    directory,
-                    files.flatMap(Segments::read)
-                            .sorted(Comparator.comparingLong(Segment::first))
-                            .toList());
-        }
+        return new Segments(
+                directory, withCopies(directory).stream().filter(it -> !it.isCopy()).toList());
     }
 
-    private static Stream<Segment> read(Path path) {
+    static List<Segment> withCopies(Path directory) throws IOException {
+        return DataDirectory.list(directory).stream()
+                .flatMap(Segments::parse)
+                .sorted(Comparator.comparingLong(Segment::first))
+                .toList();
+    }
+
+    private static Stream<Segment> parse(Path path) {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) {
             return Stream.empty();
@@ -66,52 +85,30 @@ record Segments(Path directory, List<Segment> all) {
                         : new Segment(path, Long.parseLong(name.group(1)), Segment.OPEN));
     }
 
-    /// Whether the log has every entry from the first on. An installed snapshot can leave none.
-    boolean isUnpurged() {
-        long next = 0;
-        for (Segment segment : all) {
-            if (segment.first != next) {
-                return false;
-            }
-            next = segment.last + 1;
-        }
-        return !all.isEmpty();
-    }
-
-    /// Checks that the log continues from the state without a gap. Ratis does not check, and would
-    /// wait forever for the missing entries.
+    /// Reads the intact entries of a group that has passed the [Verdict].
     ///
-    /// @param index the last entry included in the state, or -1 if it is empty
-    /// @throws ConcordException.OpenFailed if there is a gap
-    void requireFrom(long index) {
-        if (!all.isEmpty() && all.getFirst().first > index + 1) {
-            throw RepairAdvice.refusal(
-                    "the log in "
-                            + directory
-                            + " begins with entry "
-                            + all.getFirst().first
-                            + ", and "
-                            + (index < 0
-                                    ? "there is no snapshot of the earlier entries"
-                                    : "the newest snapshot ends at " + index)
-                            + ". Nothing was changed. Check whether a snapshot file is missing."
-                            + " If it is lost: ");
-        }
-    }
-
-    /// Deletes an open segment that ends before a snapshot, as a crash leaves it just after the
-    /// snapshot was received. Ratis would vote by its last entry, and could append no other.
-    Segments deleteOvertaken(long snapshotIndex) throws IOException {
-        for (Segment segment : all) {
-            if (segment.isOpen()
-                    && segment.first <= snapshotIndex
-                    && SegmentScan.endsBefore(
-                            snapshotIndex, Files.readAllBytes(segment.path), segment.first)) {
-                Files.delete(segment.path);
-                Sync.force(directory);
+    /// @return the index of the last one, or -1
+    public static long read(Path group, Consumer<LogEntryProto> reader) throws IOException {
+        long last = -1;
+        for (Segment segment : in(directoryOf(group)).all) {
+            for (ByteBuffer bytes : segment.scan(SyncedIndex.UNKNOWN).entries()) {
+                LogEntryProto entry = LogEntryProto.parseFrom(bytes);
+                reader.accept(entry);
+                last = entry.getIndex();
             }
         }
-        return in(directory);
+        return last;
+    }
+
+    /// Whether the names show all entries after one index, and up to another.
+    boolean covers(long after, long upTo) {
+        long reached = after;
+        for (Segment segment : all) {
+            if (segment.first - 1 <= reached) {
+                reached = Math.max(reached, segment.last);
+            }
+        }
+        return reached >= upTo;
     }
 
     /// The index up to which the log can be purged because a snapshot covers it.

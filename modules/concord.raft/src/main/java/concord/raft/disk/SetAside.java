@@ -1,8 +1,6 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
 import concord.core.file.Sync;
-import concord.core.spi.ProcessLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,32 +28,25 @@ public final class SetAside {
 
     private SetAside() {}
 
-    /// Moves the files durably, and returns their new place.
-    ///
-    /// @throws ConcordException.OpenFailed if the directory is in use
+    /// Moves the files of a locked directory durably, and returns their new place.
     public static Path move(Path root, String why) throws IOException {
-        ProcessLock lock = DataDirectory.lock(root);
-        try (lock) {
-            new RefusalMark(root).set(why);
-            Path folder = Files.createDirectories(root.resolve(FOLDER));
-            int number = 1;
-            while (Files.exists(folder.resolve(Integer.toString(number)))) {
-                number++;
-            }
-            Path place = Files.createDirectory(folder.resolve(Integer.toString(number)));
-            Sync.force(folder);
-            for (String name : FILES) {
-                if (Files.exists(root.resolve(name))) {
-                    Files.move(
-                            root.resolve(name),
-                            place.resolve(name),
-                            StandardCopyOption.ATOMIC_MOVE);
-                    Sync.force(place);
-                    Sync.force(root);
-                }
-            }
-            return place;
+
+        new RefusalMark(root).set(why);
+        Path folder = Files.createDirectories(root.resolve(FOLDER));
+        int number = 1;
+        while (Files.exists(folder.resolve(Integer.toString(number)))) {
+            number++;
         }
+        Path place = Files.createDirectory(folder.resolve(Integer.toString(number)));
+        Sync.force(folder);
+        for (String name : FILES) {
+            if (Files.exists(root.resolve(name))) {
+                Files.move(root.resolve(name), place.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                Sync.force(place);
+                Sync.force(root);
+            }
+        }
+        return place;
     }
 
     /// Whether a directory has had a cluster, and so must found none.

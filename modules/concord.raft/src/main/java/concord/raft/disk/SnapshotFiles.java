@@ -4,7 +4,11 @@ import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
+import concord.core.spi.Machine;
+import concord.core.spi.Position;
+import concord.core.value.Formats;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +55,9 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         super.init(storage);
         directory = storage.getStorageDir().getStateMachineDir().toPath();
         Files.createDirectories(directory);
-        newest(directory); // while an orphaned checksum can still show a wrong name
-        for (Path file : list(directory)) {
-            if (file.toString().endsWith(TEMPORARY) || missingSnapshotOf(file).isPresent()) {
+        for (Path file : DataDirectory.list(directory)) {
+            if (file.toString().endsWith(TEMPORARY)
+                    || snapshotOf(file).filter(it -> !Files.exists(it)).isPresent()) {
                 Files.delete(file);
             }
         }
@@ -61,24 +65,56 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         Sync.force(directory);
     }
 
-    /// The position of the newest snapshot in a directory, which only its name tells.
+    /// The newest snapshot of a group.
     ///
-    /// @throws ConcordException.OpenFailed if its checksum file shows that it had another name
-    static TermIndex newest(Path directory) throws IOException {
+    /// @param at its log position, which only its name tells
+    /// @param original the name that it was written under, as far as the checksum files show
+    record Newest(Path path, TermIndex at, Path original) {}
+
+    static Optional<Newest> newest(Path directory) throws IOException {
         List<Found> all = in(directory);
         if (all.isEmpty()) {
-            return TermIndex.INITIAL_VALUE;
+            return Optional.empty();
         }
         Path snapshot = all.getFirst().path();
+        Path original = snapshot;
         if (readSum(snapshot) == null) {
-            for (Path file : list(directory)) {
-                Optional<Path> missing = missingSnapshotOf(file);
-                if (missing.isPresent() && computeSum(snapshot).equals(readSum(missing.get()))) {
-                    throw RepairAdvice.damaged(snapshot, "its name should be " + missing.get());
-                }
-            }
+            MD5Hash sum = computeSum(snapshot);
+            original =
+                    DataDirectory.list(directory).stream()
+                            .flatMap(it -> snapshotOf(it).stream())
+                            .filter(it -> sum.equals(readSum(it)))
+                            .findFirst()
+                            .orElse(snapshot);
         }
-        return all.getFirst().at();
+        return Optional.of(new Newest(snapshot, all.getFirst().at(), original));
+    }
+
+    /// Restores a machine from the first of these snapshots.
+    ///
+    /// @throws ConcordException.OpenFailed if it is damaged
+    static Position load(List<Found> all, Path log, Machine machine, MessageDigest md5)
+            throws IOException {
+        Path file = all.getFirst().path();
+        try (InputStream in = SnapshotInputStream.open(file, md5)) {
+            Position position = machine.restore(in);
+            in.transferTo(OutputStream.nullOutputStream());
+            return position;
+        } catch (ConcordException.Damaged e) {
+            if (Formats.isNewer(e)) {
+                throw new ConcordException.OpenFailed(
+                        file + ": " + e.getMessage() + ". Nothing was changed", e);
+            }
+            long older = all.size() > 1 ? all.get(1).at().getIndex() : -1;
+            String advice =
+                    Segments.in(log).covers(older, all.getFirst().at().getIndex())
+                            ? RepairAdvice.keepAll(RepairAdvice.moveAway(List.of(file)))
+                            : RepairAdvice.IF_LOST;
+            throw RepairAdvice.dispensable(
+                    "the snapshot %s is damaged: %s. Nothing was changed. %s"
+                            .formatted(file, e.getMessage(), advice),
+                    e);
+        }
     }
 
     /// Ratis' own method fails for a file of 2 GiB.
@@ -88,12 +124,11 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return MD5Hash.newInstance(md5.digest());
     }
 
-    /// The snapshot that a checksum file belongs to, if it does not exist.
-    private static Optional<Path> missingSnapshotOf(Path file) {
+    /// The snapshot that a checksum file belongs to.
+    private static Optional<Path> snapshotOf(Path file) {
         return Optional.of(file.getFileName().toString())
                 .filter(SNAPSHOT_MD5_REGEX.asMatchPredicate())
-                .map(name -> file.resolveSibling(name.replace(MD5FileUtil.MD5_SUFFIX, "")))
-                .filter(snapshot -> !Files.exists(snapshot));
+                .map(name -> file.resolveSibling(name.replace(MD5FileUtil.MD5_SUFFIX, "")));
     }
 
     /// All snapshots, newest first.
@@ -103,19 +138,10 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
 
     /// The snapshots in a directory, the newest first.
     static List<Found> in(Path directory) throws IOException {
-        return list(directory).stream()
+        return DataDirectory.list(directory).stream()
                 .flatMap(SnapshotFiles::read)
                 .sorted(Comparator.comparing(Found::at).reversed())
                 .toList();
-    }
-
-    private static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
     }
 
     private static Stream<Found> read(Path path) {

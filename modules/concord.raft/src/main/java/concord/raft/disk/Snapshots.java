@@ -7,9 +7,7 @@ import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Observer;
 import concord.core.spi.Position;
-import concord.core.value.Formats;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -111,7 +109,7 @@ public final class Snapshots {
     public @Nullable Loaded load() {
         try {
             List<SnapshotFiles.Found> all = files.all();
-            return all.isEmpty() ? null : load(all.getFirst());
+            return all.isEmpty() ? null : load(all);
         } catch (IOException | UncheckedIOException e) {
             throw new ConcordException.OpenFailed(
                     "the snapshots of this member cannot be read ("
@@ -121,26 +119,10 @@ public final class Snapshots {
         }
     }
 
-    private Loaded load(SnapshotFiles.Found snapshot) throws IOException {
+    private Loaded load(List<SnapshotFiles.Found> all) throws IOException {
         MessageDigest md5 = MD5FileUtil.newMD5();
-        Position position;
-        try (InputStream in = SnapshotInputStream.open(snapshot.path(), md5)) {
-            position = machine.restore(in);
-            in.transferTo(OutputStream.nullOutputStream());
-        } catch (ConcordException.Damaged e) {
-            if (Formats.isNewer(e)) {
-                throw new ConcordException.OpenFailed(
-                        snapshot.path() + ": " + e.getMessage() + ". Nothing was changed", e);
-            }
-            throw RepairAdvice.refusal(
-                    "the snapshot "
-                            + snapshot.path()
-                            + " is damaged: "
-                            + e.getMessage()
-                            + ". Nothing was changed. Check the disk. "
-                            + RepairAdvice.REBUILD,
-                    e);
-        }
+        Position position = SnapshotFiles.load(all, log, machine, md5);
+        SnapshotFiles.Found snapshot = all.getFirst();
         MD5Hash sum = MD5Hash.newInstance(md5.digest());
         SnapshotFiles.keepSum(snapshot.path(), sum);
         durable(snapshot, sum);
@@ -163,11 +145,9 @@ public final class Snapshots {
         return !all.isEmpty() && all.getFirst().at().getIndex() > durableIndex;
     }
 
-    /// Checks that the log continues from the snapshot, and purges it before Ratis opens it and
-    /// needs space for a new segment.
-    public void joinLog() throws IOException {
-        Segments segments = Segments.in(log).deleteOvertaken(durableIndex);
-        segments.requireFrom(durableIndex);
+    /// Purges the log before Ratis opens it and needs space for a new segment.
+    public void purgeLog() throws IOException {
+        Segments segments = Segments.in(log);
         long covered = segments.purgeIndex(durableIndex, keepBytes());
         assert covered <= durableIndex
                 : "only a durable snapshot lets the log be purged (Raft paper, §7)";

@@ -12,6 +12,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -55,22 +56,23 @@ public final class SoloLog implements Closeable {
     /// @param applied the last entry applied, which a snapshot may have put beyond the log
     /// @param segmentBytes the size after which the next segment starts
     public static SoloLog beginTerm(
-            OfflineGroup group,
+            RaftStorageImpl storage,
             String node,
             RaftConfiguration members,
             long logEnd,
             TermIndex applied,
             long segmentBytes)
             throws IOException {
-        RaftStorageImpl storage = group.storage();
-        Path directory = group.current();
+        RaftStorageDirectory files = storage.getStorageDir();
+        Path group = files.getRoot().toPath();
+        Path directory = Segments.directoryOf(group);
         seal(directory, logEnd, applied.getIndex());
         long term =
                 Math.max(storage.getMetadataFile().getMetadata().getTerm(), applied.getTerm()) + 1;
         storage.getMetadataFile()
                 .persist(RaftStorageMetadata.valueOf(term, RaftPeerId.valueOf(node)));
         // With a sync for each entry, a hole before an intact entry is always damage.
-        SyncedIndex synced = new SyncedIndex(group.root(), false);
+        SyncedIndex synced = new SyncedIndex(group, false);
         SoloLog log;
         try {
             log = new SoloLog(directory, synced, term, applied.getIndex(), segmentBytes);
@@ -92,9 +94,7 @@ public final class SoloLog implements Closeable {
     /// Closes the open segment, and deletes a log that the next entry would not continue.
     private static void seal(Path directory, long logEnd, long applied) throws IOException {
         for (Segments.Segment segment : Segments.in(directory).all()) {
-            if (segment.first() > applied + 1) {
-                throw OfflineGroup.gap(applied, segment.first());
-            } else if (segment.first() > logEnd) {
+            if (segment.first() > logEnd) {
                 Files.delete(segment.path()); // it is empty
             } else if (segment.isOpen()) {
                 segment.closeAt(logEnd);

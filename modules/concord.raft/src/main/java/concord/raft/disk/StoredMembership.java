@@ -1,17 +1,14 @@
 package concord.raft.disk;
 
 import concord.core.ConcordException;
-import concord.core.file.Sync;
 import concord.raft.peer.Peer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftConfiguration;
@@ -85,16 +82,9 @@ public final class StoredMembership {
         GroupReplacement.forceTree(group.resolve(CURRENT));
     }
 
-    /// Deletes the stored membership, as if the group had not received anything yet.
-    static void forget(Path group) throws IOException {
-        Path current = group.resolve(CURRENT);
-        Files.delete(current.resolve(CONFIGURATION));
-        Sync.force(current);
-    }
-
     /// Whether the files show that a group has started: it has a stored membership, a snapshot, or
     /// a log segment other than the first.
-    public static boolean hasBegun(Path group) throws IOException {
+    static boolean hasBegun(Path group) throws IOException {
         return members(group).isPresent()
                 || hasAny(
                         group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME),
@@ -109,13 +99,8 @@ public final class StoredMembership {
 
     /// Whether a directory exists and contains a file with a matching name.
     static boolean hasAny(Path directory, Pattern name) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .anyMatch(name.asMatchPredicate());
-        }
+        return DataDirectory.list(directory).stream()
+                .anyMatch(it -> name.matcher(it.getFileName().toString()).matches());
     }
 
     /// The last applied configuration of a group, or else its initial one; empty if neither is
@@ -123,24 +108,22 @@ public final class StoredMembership {
     ///
     /// @throws ConcordException.OpenFailed if the file is unreadable
     public static Optional<RaftConfiguration> members(Path group) {
-        Path file = path(group);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
         try {
-            RaftConfiguration members = LogProtoUtils.toRaftConfiguration(entry(group));
-            members.getAllPeers().forEach(Peer::of); // checks names and addresses
-            return Optional.of(members);
-        } catch (IOException | RuntimeException e) {
-            var refusal =
-                    RepairAdvice.damaged(
-                            file,
-                            "the cluster's members cannot be read from it ("
-                                    + e.getMessage()
-                                    + ")");
-            refusal.addSuppressed(e);
-            throw refusal;
+            return read(group).get().map(LogProtoUtils::toRaftConfiguration);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    static SmallFile<LogEntryProto> read(Path group) throws IOException {
+        return SmallFile.read(
+                path(group),
+                content -> {
+                    LogEntryProto entry = ConfigurationFile.parse(content);
+                    // This checks the names and the addresses.
+                    LogProtoUtils.toRaftConfiguration(entry).getAllPeers().forEach(Peer::of);
+                    return entry;
+                });
     }
 
     /// The log entry of the configuration that a group has applied last.
@@ -148,20 +131,8 @@ public final class StoredMembership {
         return ConfigurationFile.parse(Files.readAllBytes(path(group)));
     }
 
-    /// Names the stored membership if Ratis did not start because the log contradicts it. Ratis
-    /// reports that only as an assertion without a message.
-    public static RuntimeException explain(Path group, CompletionException failure) {
-        boolean isContradicted =
-                failure.getCause() instanceof IllegalStateException assertion
-                        && Arrays.stream(assertion.getStackTrace())
-                                .anyMatch(it -> it.getMethodName().equals("addConfiguration"));
-        return isContradicted
-                ? RepairAdvice.damaged(path(group), "its members differ from those in the log")
-                : failure;
-    }
-
     /// Opens Ratis' storage of a group, which stays locked until it is closed.
-    static RaftStorageImpl storage(Path group, RaftStorage.StartupOption option)
+    public static RaftStorageImpl storage(Path group, RaftStorage.StartupOption option)
             throws IOException {
         RaftStorageImpl storage =
                 StorageImplUtils.newRaftStorage(

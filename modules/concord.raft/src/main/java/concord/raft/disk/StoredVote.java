@@ -1,6 +1,5 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -8,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.server.storage.VoteFile;
 
 /// The term and the vote in Ratis' file `raft-meta`. Ratis would accept a file that has lost its
@@ -17,16 +15,17 @@ import org.apache.ratis.server.storage.VoteFile;
 /// @param isCast whether the member has voted in that term
 record StoredVote(long term, boolean isCast) {
 
+    static final StoredVote NONE = new StoredVote(0, false);
+
     private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
     private static final Pattern VOTE = Pattern.compile("(?m)^votedFor=([\\w.-]*)\\R");
 
     static Path path(Path group) {
-        return group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME).resolve("raft-meta");
+        return Segments.directoryOf(group).resolve("raft-meta");
     }
 
-    /// @throws ConcordException.OpenFailed if the file is damaged
-    static StoredVote read(Path group) throws IOException {
-        return DataDirectory.read(path(group), StoredVote::parse).orElse(new StoredVote(0, false));
+    static SmallFile<StoredVote> read(Path group) throws IOException {
+        return SmallFile.readText(path(group), StoredVote::parse);
     }
 
     private static StoredVote parse(String text) {
@@ -36,8 +35,7 @@ record StoredVote(long term, boolean isCast) {
             throw new IllegalArgumentException("it lacks the term or the vote");
         }
         if (!VoteFile.isIntact(properties(text))) {
-            throw new IllegalArgumentException(
-                    "its checksum is wrong (a standalone member keeps all its data with concord cluster recover)");
+            throw new IllegalArgumentException("its checksum is wrong");
         }
         return new StoredVote(Long.parseLong(term.group(1)), !vote.group(1).isEmpty());
     }

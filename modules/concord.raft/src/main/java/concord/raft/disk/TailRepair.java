@@ -1,9 +1,7 @@
 package concord.raft.disk;
 
-import concord.core.ConcordException;
 import concord.core.file.Sync;
 import concord.core.spi.Event;
-import concord.core.spi.Observer;
 import concord.raft.disk.SegmentScan.Finding;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -35,47 +33,25 @@ final class TailRepair {
 
     private TailRepair() {}
 
-    /// Rewrites the open segment, without a torn tail, and syncs all segments.
-    ///
-    /// @throws ConcordException.OpenFailed if the damage is not a torn tail
-    static void repair(Path segments, Path copies, Observer observer) {
-        try {
-            for (Segments.Segment segment : Segments.in(segments).all()) {
-                if (segment.isOpen()) {
-                    long synced = SyncedIndex.read(segments.resolveSibling(".")).withoutHoles();
-                    repairSegment(segment, synced, copies, observer);
-                }
-                Sync.force(segment.path());
+    /// Rewrites the open segment, and syncs all segments.
+    static void sync(Path segments) throws IOException {
+        for (Segments.Segment segment : Segments.in(segments).all()) {
+            if (segment.isOpen()) {
+                rewrite(segment.path(), Files.readAllBytes(segment.path()));
             }
-            if (Files.isDirectory(segments)) {
-                Sync.force(segments);
-            }
-        } catch (IOException e) {
-            throw new ConcordException.OpenFailed(
-                    "the log in "
-                            + segments
-                            + " cannot be read and synced ("
-                            + e.getMessage()
-                            + "): check the disk",
-                    e);
+            Sync.force(segment.path());
         }
+        Sync.force(segments);
     }
 
-    private static void repairSegment(
-            Segments.Segment open, long synced, Path copies, Observer observer) throws IOException {
-        Path segment = open.path();
+    /// Cuts a torn write off the open segment, and keeps a copy of the file.
+    static Event cut(Path segment, Finding.Torn tail, Path copies) throws IOException {
         byte[] content = Files.readAllBytes(segment);
-        switch (SegmentScan.scan(content, open.first(), synced)) {
-            case Finding.Whole() -> rewrite(segment, content);
-            case Finding.Damaged(long offset) -> throw RepairAdvice.damagedLog(segment, offset);
-            case Finding.Torn(long offset, long bytes) -> {
-                Path copy = copy(segment, copies);
-                assert open.isOpen() && Files.size(copy) == content.length
-                        : "only a torn tail is cut, and only after a copy";
-                rewrite(segment, Arrays.copyOf(content, Math.toIntExact(offset)));
-                observer.on(new Event.TailRepaired(segment, offset, bytes, copy));
-            }
-        }
+        Path copy = copy(segment, copies);
+        assert Files.size(copy) == content.length
+                : "only a torn tail is cut, and only after a copy";
+        rewrite(segment, Arrays.copyOf(content, Math.toIntExact(tail.offset())));
+        return new Event.TailRepaired(segment, tail.offset(), tail.bytes(), copy);
     }
 
     /// Prefers a new file, since a failed write-back can also leave the old one's blocks unmapped.

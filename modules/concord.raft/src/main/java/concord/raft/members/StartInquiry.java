@@ -3,7 +3,6 @@ package concord.raft.members;
 import concord.core.ConcordException;
 import concord.raft.bootstrap.ProbeResults;
 import concord.raft.discovery.Discovery;
-import concord.raft.disk.OfflineGroup;
 import concord.raft.message.Handshake;
 import concord.raft.message.Message;
 import concord.raft.message.Reply;
@@ -11,8 +10,6 @@ import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.peer.Timing;
 import concord.raft.server.Membership;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -87,17 +84,12 @@ public final class StartInquiry {
     /// Has the [Witness] refuse a sole voter whose log ends before what the others have committed.
     /// Such a voter has all that anybody has, and the others may never have met it.
     ///
-    /// @param lastIndex the end of the log in `group`
-    public void checkSoleVoter(
-            RaftConfiguration stored, long lastIndex, Path group, long entryMaxBytes)
-            throws IOException {
-        if (committed() > lastIndex && isSoleVoter(stored)) {
-            try (var log = OfflineGroup.open(group, entryMaxBytes)) {
-                if (log.configuration().filter(this::isSoleVoter).isPresent()) {
-                    witness.refuse(
-                            "it names this member as the only voter, but the cluster has committed later entries");
-                }
-            }
+    /// @param newest the last configuration in the log, committed or not
+    /// @param lastIndex the end of the log
+    public void checkSoleVoter(RaftConfiguration stored, RaftConfiguration newest, long lastIndex) {
+        if (committed() > lastIndex && isSoleVoter(stored) && isSoleVoter(newest)) {
+            witness.refuse(
+                    "it names this member as the only voter, but the cluster has committed later entries");
         }
     }
 

@@ -3,7 +3,7 @@ package concord.raft.members;
 import concord.core.ConcordException;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.Identity;
-import concord.raft.disk.LogCheck;
+import concord.raft.disk.LogEnd;
 import concord.raft.disk.RefusalMark;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.message.Handshake;
@@ -32,7 +32,7 @@ public final class Witness {
     private final ClusterContext context;
     private final Identity identity;
     private final Followers followers;
-    private final Supplier<LogCheck.End> end;
+    private final Supplier<LogEnd> end;
     private final LongPredicate precedesJoin;
     private final AtomicReference<@Nullable String> finding = new AtomicReference<>();
 
@@ -45,7 +45,7 @@ public final class Witness {
             ClusterContext context,
             Identity identity,
             Followers followers,
-            Supplier<LogCheck.End> end,
+            Supplier<LogEnd> end,
             LongPredicate precedesJoin) {
         this.context = context;
         this.identity = identity;
@@ -88,7 +88,7 @@ public final class Witness {
         if (!said.to().equals(context.self().id()) || !context.self().matches(said.directory())) {
             return;
         }
-        LogCheck.End own = end.get();
+        LogEnd own = end.get();
         Lineage lineage = identity.lineage();
         if (lineage.lacks(said.sighting()) || lineage.isBehind(said.sighting())) {
             lineage.endOfCopy(said.sighting())

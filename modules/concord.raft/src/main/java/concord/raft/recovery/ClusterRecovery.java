@@ -13,22 +13,20 @@ import concord.raft.apply.SkippedEntries;
 import concord.raft.config.NetworkSettings;
 import concord.raft.config.OpenCluster;
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.DirectoryState;
 import concord.raft.disk.GroupReplacement;
 import concord.raft.disk.Identity;
-import concord.raft.disk.LogCheck;
-import concord.raft.disk.OfflineGroup;
-import concord.raft.disk.PartialLog;
-import concord.raft.disk.Promises;
+import concord.raft.disk.Replay;
 import concord.raft.disk.SingleMemberGroup;
+import concord.raft.disk.Verdict;
+import concord.raft.disk.Verdict.Purpose;
 import concord.raft.message.ClusterId;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.MemberList;
 import concord.raft.peer.Peer;
 import concord.raft.server.Membership;
-import concord.raft.server.RatisConfiguration;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,58 +73,43 @@ public final class ClusterRecovery {
         if (!DataDirectory.isUsed(root)) {
             throw neverInCluster(root);
         }
-        try (DataDirectory directory =
-                DataDirectory.open(root, node, settings.get(Settings.CLUSTER_NAME))) {
+        String name = settings.get(Settings.CLUSTER_NAME);
+        try (DataDirectory directory = DataDirectory.lock(root)) {
+            DirectoryState state = DirectoryState.read(directory);
+            Verdict.Open found =
+                    directory.open(Verdict.of(state, node, name, Purpose.RECOVERY), observer);
             ClusterId old = directory.cluster().orElseThrow(() -> neverInCluster(root));
-            Path segments = directory.segments(old);
-            if (!Files.isDirectory(segments)) {
-                throw nothing(old);
+            Verdict start = Verdict.of(state, node, name, Purpose.CLUSTER);
+            if (start instanceof Verdict.Refuse refusal) {
+                QueuedLogger.named("concord.raft")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "A recovery keeps what is left of this member. A start would fail: {0}.",
+                                refusal.reason());
             }
-            Optional<Identity> identity = intactIdentity(directory);
-            LogCheck check = new LogCheck(directory, old);
-            Optional<ConcordException.OpenFailed> damage =
-                    check.refusal(identity.map(it -> it.promises(old)).orElse(Promises.NONE));
-            damage.ifPresent(it ->
-                    QueuedLogger.named("concord.raft")
-                            .log(
-                                    System.Logger.Level.WARNING,
-                                    "A recovery keeps only what is left of this member. A start would fail: {0}",
-                                    it.getMessage()));
-            check.repair(damage.isEmpty() ? observer : event -> {}); // it would blame a crash
-            long entryMaxBytes =
-                    RatisConfiguration.entryMaxBytes(directory.withStoredLimits(settings));
-            new PartialLog(directory, old, node, entryMaxBytes).refuse();
-            try (OfflineGroup group = OfflineGroup.open(directory.group(old), entryMaxBytes)) {
-                Recovered recovered =
-                        recover(directory, old, group, identity.isPresent() && damage.isEmpty());
-                if (identity.isEmpty()) {
-                    Identity.create(directory);
-                }
-                return recovered;
-            } catch (ConcordException e) {
-                throw e;
-            } catch (IOException | RuntimeException e) {
-                throw damage.orElseGet(() -> failed(root, e));
+            Recovered recovered = recover(directory, old, found, start instanceof Verdict.Open);
+            if (state.identityProblem().isPresent()) {
+                Identity.create(directory); // nothing in it matters to a new cluster
             }
+            return recovered;
         } catch (IOException e) {
             throw failed(root, e);
         }
     }
 
-    private static Optional<Identity> intactIdentity(DataDirectory directory) throws IOException {
-        try {
-            return Optional.of(Identity.open(directory));
-        } catch (ConcordException.OpenFailed e) {
-            return Optional.empty(); // nothing in it matters to a new cluster
-        }
-    }
-
     /// @param opens whether the member could be started as it is
     private Recovered recover(
-            DataDirectory directory, ClusterId old, OfflineGroup group, boolean opens)
+            DataDirectory directory, ClusterId old, Verdict.Open found, boolean opens)
             throws IOException {
-        RaftConfiguration configuration = group.configuration().orElseThrow(() -> nothing(old));
-        Map<String, RaftPeer> members = members(configuration);
+        if (found.members().isEmpty() && found.end().index() < 0) {
+            throw nothing(old);
+        }
+        // If the list of members is lost, only the settings know of others.
+        Map<String, RaftPeer> members =
+                found.members()
+                        .map(ClusterRecovery::members)
+                        .orElseGet(() ->
+                                Map.of(node, NetworkSettings.of(settings).self().toRaftPeer()));
         requireLost(old, members, opens);
         Peer known =
                 Optional.ofNullable(members.get(node))
@@ -145,11 +128,14 @@ public final class ClusterRecovery {
             Collection<Peer> peers = peers(members, network);
             survivors.requireNone(peers, discover(network));
             TermIndex last =
-                    group.replay(machine, observer, new SkippedEntries(settings)::commands);
+                    Replay.of(
+                            directory.group(old), machine, new SkippedEntries(settings)::commands);
+            found.end().requireReached(last.getIndex());
             machine.beginHistory(surroundings.wallClock().millis());
             // The new configuration takes the index after the last entry.
             TermIndex at =
-                    TermIndex.valueOf(Math.max(group.term(), last.getTerm()), last.getIndex() + 1);
+                    TermIndex.valueOf(
+                            Math.max(found.end().term(), last.getTerm()), last.getIndex() + 1);
             ClusterId fresh = ClusterId.random();
             GroupReplacement replacement = new GroupReplacement(directory);
             try (Image image = machine.capture()) {
@@ -160,7 +146,6 @@ public final class ClusterRecovery {
                 replacement.discard();
                 throw e;
             }
-            group.close();
             replacement.commit(fresh);
             return new Recovered(old.toString(), fresh.toString(), last.getIndex());
         }

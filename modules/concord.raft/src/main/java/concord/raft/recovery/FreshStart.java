@@ -6,7 +6,7 @@ import concord.core.Settings;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
-import concord.raft.disk.DataDirectory;
+import concord.raft.disk.DirectoryState;
 import concord.raft.disk.SetAside;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
@@ -29,12 +29,15 @@ public final class FreshStart {
     /// Returns whether the files were set aside.
     ///
     /// @param settings those of a new member
+    /// @param state that of the directory, which the caller has locked
     public static boolean prepare(
-            Settings settings, ConcordException refusal, Surroundings surroundings)
+            Settings settings,
+            DirectoryState state,
+            ConcordException refusal,
+            Surroundings surroundings)
             throws IOException {
         String name = settings.get(Settings.CLUSTER_NAME);
-        Path root = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
-        List<String> own = DataDirectory.groups(root).stream().map(ClusterId::toString).toList();
+        List<String> own = state.logs().stream().map(ClusterId::toString).toList();
         String why = String.valueOf(refusal.getMessage());
         Duration timeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
         long limitNanos =
@@ -56,7 +59,7 @@ public final class FreshStart {
                                     return System.nanoTime() - begun < limitNanos;
                                 });
         if (hasMajority) {
-            Path place = SetAside.move(root, why);
+            Path place = SetAside.move(state.root(), why);
             QueuedLogger.named("concord.raft")
                     .log(
                             System.Logger.Level.WARNING,

@@ -82,7 +82,7 @@ public final class RaftMember {
         server.start();
     }
 
-    /// Joins a cluster whose files `GroupFiles` has prepared.
+    /// Joins a cluster whose files `DataDirectory.createGroup` has written.
     ///
     /// @param members the initial members; empty if this member learns them from the leader
     /// @param onSync gets the nanoseconds of each sync of the log

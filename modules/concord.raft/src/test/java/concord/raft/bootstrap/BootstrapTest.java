@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.ConcordException;
 import concord.core.spi.Surroundings;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.discovery.StaticDiscovery;
 import concord.raft.disk.DataDirectory;
@@ -61,7 +62,7 @@ class BootstrapTest {
     @Test
     void itTakesItsProposalBackAndMayBeAdded() throws IOException {
         Runnable stop = serve();
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+        try (DataDirectory data = Directories.open(directory, "n1", "test");
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
             data.keepFormation(new ClusterProposal(PROPOSED, "n1", List.of(n1, n2, n3)).text());
             var bootstrap = new Bootstrap(new Formation(n1, "test", 3, true, false), links, data);
@@ -91,7 +92,7 @@ class BootstrapTest {
     void aWitnessWithAnOldListFormsNoSecondCluster(boolean answers, String wait)
             throws IOException {
         Runnable stop = answers ? serve() : () -> {};
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+        try (DataDirectory data = Directories.open(directory, "n1", "test");
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
             data.keepFormation(new ClusterProposal(FORMED, "n2", List.of(n2, n3)).text());
             var bootstrap = new Bootstrap(new Formation(n1, "test", 1, false, true), links, data);

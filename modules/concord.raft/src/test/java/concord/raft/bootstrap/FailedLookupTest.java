@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
+import concord.raft.Directories;
 import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.peer.Endpoint;
@@ -46,7 +47,7 @@ class FailedLookupTest {
     }
 
     private List<Peer> form(Discovery discovery, boolean autopilot) throws IOException {
-        try (DataDirectory data = DataDirectory.open(directory, "n1", "test");
+        try (DataDirectory data = Directories.open(directory, "n1", "test");
                 Links links = new Links("n1", () -> "", null, 1 << 20)) {
             return new Bootstrap(new Formation(SELF, "test", 1, false, autopilot), links, data)
                     .await(discovery, new Waiting(Duration.ofMillis(1)))

@@ -114,7 +114,7 @@ class DamagedLogTest {
             byte[] torn = whole.clone();
             Arrays.fill(torn, end - cut, torn.length, (byte) 0);
             Files.write(segment, torn);
-            SegmentScan.Finding finding = SegmentScan.scan(torn, 0);
+            SegmentScan.Finding finding = SegmentScanTest.scan(torn, 0);
             assertTrue(finding instanceof SegmentScan.Finding.Torn, cut + ": " + finding);
         }
         // A crash in that write comes before the records of it.
@@ -213,7 +213,7 @@ class DamagedLogTest {
         while (segment[end - 1] == 0) {
             end--;
         }
-        while (!(SegmentScan.scan(Arrays.copyOf(segment, end), 0)
+        while (!(SegmentScanTest.scan(Arrays.copyOf(segment, end), 0)
                 instanceof SegmentScan.Finding.Whole)) {
             end++;
         }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ class DataDirectoryTest {
     /// A directory in the way of the new file stands for a disk without a free block.
     @Test
     void aRunBeginsAlsoWhereNoNewFileCanBeWritten(@TempDir Path root) throws IOException {
-        try (DataDirectory data = DataDirectory.open(root, "n1", "test")) {
+        try (DataDirectory data = Directories.open(root, "n1", "test")) {
             Identity identity = Identity.open(data);
             Files.createDirectory(root.resolve("identity.tmp"));
             identity.beginRun(7);

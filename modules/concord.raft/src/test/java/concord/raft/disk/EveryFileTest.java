@@ -1,6 +1,8 @@
 package concord.raft.disk;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,12 +13,18 @@ import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.LogOwner;
 import concord.raft.config.RaftSettings;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,19 +33,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whatever happens to one file, the member has all its writes, or says what to do.
+/// Whatever happens to one file or to two, the member has all its writes, or says what to do. If
+/// the files still hold all writes, that advice keeps them.
 @ParameterizedClass
 @EnumSource(LogOwner.class)
 class EveryFileTest {
 
-    enum Fault {
-        MISSING,
-        EMPTY,
-        SHORTENED,
-        END_ZEROED,
-        OLDER
-    }
-
+    private static final Pattern MOVE = Pattern.compile("[Mm]ove (/.+) out of data.dir");
+    private static final Pattern RENAME = Pattern.compile("[Rr]ename (\\S+) to ([\\w.-]*\\w)");
+    private static final Pattern WRITE = Pattern.compile("write these lines into (\\S+): (.+)");
     private static final int KEYS = 16;
 
     @TempDir Path directory;
@@ -59,7 +63,6 @@ class EveryFileTest {
         try (Concord concord = member.open()) {
             concord.store().put("first", Value.of(1));
         }
-        older = Directories.copy(data, directory.resolve("older"));
         try (Concord concord = member.open()) {
             concord.store().put("large", Value.raw(new byte[1 << 20]));
         }
@@ -69,28 +72,107 @@ class EveryFileTest {
                     concord.store().put("key" + run + i, Value.of(i));
                 }
             }
+            if (run == 0) {
+                older = Directories.copy(data, directory.resolve("older"));
+            }
         }
         whole = Directories.copy(data, directory.resolve("whole"));
     }
 
     @Tag("long")
-    @ParameterizedTest
-    @EnumSource
-    void noWriteIsLostInSilence(Fault fault) throws IOException {
-        for (Path file : Directories.files(whole)) {
-            Directories.putBack(whole, data);
-            strike(fault, file);
-            try (Concord concord = member.open()) {
-                assertEquals(KEYS, concord.status().keys(), file::toString);
+    @Test
+    void everyFaultOfOneFile() throws IOException {
+        assertAll(Strike.all(whole, older).stream().map(it -> () -> check(List.of(it))));
+    }
+
+    /// `-Dpairs=10000` tries all of them.
+    @Tag("long")
+    @Test
+    void pairsOfFaults() throws IOException {
+        List<List<Strike>> pairs = Strike.pairs(Strike.all(whole, older));
+        Collections.shuffle(pairs, new Random(Long.getLong("seed", 1)));
+        int count = Integer.getInteger("pairs", owner == LogOwner.SOLO ? 150 : 15);
+        assertAll(pairs.stream().limit(count).map(it -> () -> check(it)));
+    }
+
+    private void check(List<Strike> strikes) throws IOException {
+        Directories.putBack(whole, data);
+        boolean hasAllWrites =
+                sufficientFiles().stream()
+                        .anyMatch(files -> strikes.stream().allMatch(it -> it.spares(files)));
+        addForeignFiles();
+        for (Strike each : strikes) {
+            each.apply(data, older);
+        }
+        List<String> refusals = new ArrayList<>();
+        Supplier<String> story = () -> strikes + ": " + refusals;
+        do {
+            try {
+                if (!refusals.isEmpty() && !follow(refusals.getLast())) {
+                    assertFalse(hasAllWrites, story);
+                    assertTrue(refusals.getLast().contains("Move data.dir aside"), story);
+                    return;
+                }
+                try (Concord concord = member.open()) {
+                    assertEquals(KEYS, concord.status().keys(), story);
+                    return;
+                }
             } catch (ConcordException.OpenFailed e) {
-                assertTrue(e.toString().contains("Move data.dir aside"), () -> file + ": " + e);
+                refusals.add(String.valueOf(e.getMessage()));
+                assertTrue(refusals.getLast().contains(data + File.separator), story);
+            }
+        } while (refusals.size() < 5);
+        throw new AssertionError("the advice does not end: " + story.get());
+    }
+
+    /// The whole log has all writes, and so has the snapshot with the log after it.
+    private List<List<Path>> sufficientFiles() throws IOException {
+        SnapshotFiles.Found snapshot = SnapshotFiles.in(member.snapshots()).getFirst();
+        List<Segments.Segment> log = Segments.in(member.log()).all();
+        List<Path> fromSnapshot = new ArrayList<>(List.of(data.relativize(snapshot.path())));
+        log.stream()
+                .filter(it -> it.last() > snapshot.at().getIndex())
+                .forEach(it -> fromSnapshot.add(data.relativize(it.path())));
+        return log.getFirst().first() > 0
+                ? List.of(fromSnapshot)
+                : List.of(
+                        fromSnapshot, log.stream().map(it -> data.relativize(it.path())).toList());
+    }
+
+    private void addForeignFiles() throws IOException {
+        for (Path folder : DataDirectory.tree(data).stream().filter(Files::isDirectory).toList()) {
+            Files.createDirectory(folder.resolve("lost+found"));
+            for (String name : List.of(".DS_Store", "._log_inprogress_1", "log_notes.txt")) {
+                Files.writeString(folder.resolve(name), "foreign");
             }
         }
     }
 
+    /// Takes the step that keeps all data, as an operator would, if the message has one.
+    private boolean follow(String advice) throws IOException {
+        Matcher move = MOVE.matcher(advice);
+        Matcher rename = RENAME.matcher(advice);
+        Matcher write = WRITE.matcher(advice);
+        if (move.find()) {
+            for (String file : move.group(1).split(" and ", -1)) {
+                Directories.delete(Path.of(file));
+            }
+        } else if (rename.find()) {
+            Path file = Path.of(rename.group(1));
+            Files.move(file, file.resolveSibling(rename.group(2)));
+        } else if (write.find()) {
+            Files.write(Path.of(write.group(1)), List.of(write.group(2).split(", ", -1)));
+        } else if (advice.contains("keeps all its data with concord cluster recover")) {
+            Concord.recover(member.settings(), Set.of("*"));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"MISSING", "EMPTY", "SHORTENED", "END_ZEROED"})
-    void aLogWithoutItsEndIsRefused(Fault fault) throws IOException {
+    void aLogWithoutItsEndIsRefused(FileFault fault) throws IOException {
         strike(fault, data.relativize(member.openSegment()));
         assertRefused("but this member had synced entry");
     }
@@ -104,7 +186,7 @@ class EveryFileTest {
 
     @Test
     void anOlderVoteIsRefused() throws IOException {
-        strike(Fault.OLDER, data.relativize(member.log().resolve("raft-meta")));
+        strike(FileFault.OLDER, data.relativize(member.log().resolve("raft-meta")));
         assertRefused("raft-meta is damaged: it is older than the other files");
     }
 
@@ -153,25 +235,7 @@ class EveryFileTest {
                         .containsAll(files.stream().filter(it -> !it.endsWith("lock")).toList()));
     }
 
-    private void strike(Fault fault, Path relative) throws IOException {
-        Path file = data.resolve(relative);
-        byte[] bytes = Files.readAllBytes(file);
-        int used = bytes.length;
-        while (used > 0 && bytes[used - 1] == 0) {
-            used--;
-        }
-        byte[] shortened = Arrays.copyOf(bytes, Math.max(0, used - Math.min(used / 4, 100) - 1));
-        switch (fault) {
-            case MISSING -> Files.delete(file);
-            case EMPTY -> Files.write(file, new byte[0]);
-            case SHORTENED -> Files.write(file, shortened);
-            case END_ZEROED -> Files.write(file, Arrays.copyOf(shortened, bytes.length));
-            case OLDER ->
-                    Files.write(
-                            file,
-                            Files.readAllBytes(
-                                    (Files.exists(older.resolve(relative)) ? older : data)
-                                            .resolve(relative)));
-        }
+    private void strike(FileFault fault, Path relative) throws IOException {
+        fault.strike(data.resolve(relative), older.resolve(relative));
     }
 }

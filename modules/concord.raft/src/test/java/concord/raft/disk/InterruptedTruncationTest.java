@@ -51,7 +51,8 @@ class InterruptedTruncationTest {
     }
 
     private static long lastIndex(Path segment) throws IOException {
-        return SegmentScan.measure(Files.readAllBytes(segment), 0, SyncedIndex.UNKNOWN)
+        return SegmentScan.measure(
+                        Files.readAllBytes(segment), 0, Long.MAX_VALUE, SyncedIndex.UNKNOWN)
                 .last()
                 .getIndex();
     }

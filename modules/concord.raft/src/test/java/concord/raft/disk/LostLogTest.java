@@ -73,9 +73,8 @@ class LostLogTest {
     @Test
     void isNotWhatANewMemberHasWhoseFirstSnapshotCameByHalf() throws IOException {
         ClusterId cluster = ClusterId.random();
-        try (DataDirectory data = DataDirectory.open(directory, "n4", "test")) {
-            GroupFiles files = new GroupFiles(data, cluster);
-            files.prepare(List.of());
+        try (DataDirectory data = Directories.open(directory, "n4", "test")) {
+            data.createGroup(cluster, List.of());
             Path group = data.group(cluster);
             try (var storage = StoredMembership.storage(group, RaftStorage.StartupOption.RECOVER)) {
                 Peer leader = new Peer("n1", Endpoint.parse("leader", "127.0.0.1:21000"));
@@ -83,12 +82,11 @@ class LostLogTest {
             }
             Path part = Files.createDirectories(group.resolve("tmp/snapshot-1"));
             Files.writeString(part.resolve("snapshot.1_9"), "half");
-
-            files.requireAll();
-
-            new ReceivedSnapshots(group).deleteAll();
-            files.requireAll();
         }
+        try (DataDirectory data = Directories.open(directory, "n4", "test")) {
+            new ReceivedSnapshots(data.group(cluster)).deleteAll();
+        }
+        Directories.open(directory, "n4", "test").close();
     }
 
     /// One of three is down, and the write is on the other two. One of those loses its log, and
@@ -108,7 +106,7 @@ class LostLogTest {
             // Nothing in a directory of an earlier release says that there was a log.
             forgetTheGroup(cluster.directory("n2").resolve("format"));
             Directories.forgetPromises(cluster.directory("n2"));
-            try (DataDirectory other = DataDirectory.open(cluster.directory("n3"), "n3", "test")) {
+            try (DataDirectory other = Directories.open(cluster.directory("n3"), "n3", "test")) {
                 Identity witness = Identity.open(other);
                 witness.met("n2", Lineage.of("unknown"));
                 witness.save();

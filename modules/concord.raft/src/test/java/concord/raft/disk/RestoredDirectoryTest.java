@@ -12,6 +12,7 @@ import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.Image;
 import concord.core.spi.Position;
+import concord.raft.Directories;
 import concord.raft.config.ClusterSecrets;
 import concord.raft.config.OpenCluster;
 import concord.raft.peer.MemberList;
@@ -58,7 +59,7 @@ class RestoredDirectoryTest {
         restore("a@127.0.0.1:1", () -> {});
         Settings given =
                 settings().toBuilder().set(ClusterSettings.SECRET, "${CLUSTER_SECRET}").build();
-        try (DataDirectory directory = DataDirectory.open(root, "a", "concord")) {
+        try (DataDirectory directory = Directories.open(root, "a", "concord")) {
             assertThrows(
                     ConcordException.OpenFailed.class,
                     () -> ClusterSecrets.checked(given, directory));
@@ -70,7 +71,7 @@ class RestoredDirectoryTest {
         restore("a@127.0.0.1:1,b@127.0.0.1:2", () -> {});
         Settings given =
                 settings().toBuilder().set(ClusterSettings.SECRET, "7c41e0b95ad2486f93b1").build();
-        try (DataDirectory directory = DataDirectory.open(root, "a", "concord")) {
+        try (DataDirectory directory = Directories.open(root, "a", "concord")) {
             assertFalse(new OpenCluster(given, directory).isOpen());
         }
     }

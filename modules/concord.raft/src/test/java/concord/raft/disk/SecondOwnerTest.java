@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Value;
+import concord.raft.Directories;
 import concord.raft.Durable;
 import concord.raft.Hidden;
 import concord.raft.LogOwner;
@@ -40,7 +41,7 @@ class SecondOwnerTest {
     /// The other process. It holds the directory until it is killed.
     public static final class Other {
         public static void main(String[] arguments) throws InterruptedException {
-            try (DataDirectory _ = DataDirectory.open(Path.of(arguments[0]), "n1", "concord")) {
+            try (DataDirectory _ = Directories.open(Path.of(arguments[0]), "n1", "concord")) {
                 System.out.println("open " + ProcessHandle.current().pid());
                 Thread.sleep(60_000);
             } catch (RuntimeException e) {
@@ -156,7 +157,7 @@ class SecondOwnerTest {
     }
 
     private static DataDirectory open(Path data) {
-        return DataDirectory.open(data, "n1", "concord");
+        return Directories.open(data, "n1", "concord");
     }
 
     private boolean isLocked() {

@@ -27,7 +27,7 @@ class SegmentScanTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void aWholeLastEntryIsWholeWithZerosAtTheEndOfItsSum(int zeros) {
-        assertEquals(new SegmentScan.Finding.Whole(), SegmentScan.scan(segment(zeros), 0));
+        assertEquals(new SegmentScan.Finding.Whole(), scan(segment(zeros), 0));
     }
 
     @ParameterizedTest
@@ -39,9 +39,7 @@ class SegmentScanTest {
             byte[] damaged = segment.clone();
             damaged[at] ^= 0x10;
             assertEquals(
-                    new SegmentScan.Finding.Damaged(last),
-                    SegmentScan.scan(damaged, 0),
-                    "byte " + (at - last));
+                    new SegmentScan.Finding.Damaged(last), scan(damaged, 0), "byte " + (at - last));
         }
     }
 
@@ -53,7 +51,7 @@ class SegmentScanTest {
         for (int cut = zeros + 1; cut < ENTRY; cut++) {
             byte[] torn = segment.clone();
             Arrays.fill(torn, last + ENTRY - cut, torn.length, (byte) 0);
-            SegmentScan.Finding finding = SegmentScan.scan(torn, 0);
+            SegmentScan.Finding finding = scan(torn, 0);
             assertTrue(
                     finding instanceof SegmentScan.Finding.Torn cutShort
                             && cutShort.offset() == last,
@@ -75,7 +73,7 @@ class SegmentScanTest {
                     Arrays.fill(segment, Math.max(synced, end - SECTOR), end, (byte) 0);
                 }
             }
-            switch (SegmentScan.scan(segment, 0, unsynced == 1 ? SyncedIndex.UNKNOWN : 0)) {
+            switch (scan(segment, 0, unsynced == 1 ? SyncedIndex.UNKNOWN : 0)) {
                 case SegmentScan.Finding.Whole _ -> {}
                 case SegmentScan.Finding.Torn torn -> assertTrue(torn.offset() >= synced);
                 case SegmentScan.Finding.Damaged damaged -> fail("round " + round + ": " + damaged);
@@ -88,7 +86,7 @@ class SegmentScanTest {
         byte[] bytes = Arrays.copyOf(SegmentScan.HEADER, 20);
         Arrays.fill(bytes, 8, 16, (byte) 0xff);
         bytes[16] = 0x7f;
-        assertEquals(new SegmentScan.Finding.Torn(8, 9), SegmentScan.scan(bytes, 0));
+        assertEquals(new SegmentScan.Finding.Torn(8, 9), scan(bytes, 0));
     }
 
     @Test
@@ -96,8 +94,7 @@ class SegmentScanTest {
         byte[] segment = segmentOf(SECTOR, 2 * SECTOR);
         Arrays.fill(segment, SECTOR, 2 * SECTOR, (byte) 0);
         assertEquals(
-                new SegmentScan.Finding.Damaged(SegmentScan.HEADER.length),
-                SegmentScan.scan(segment, 0, 0));
+                new SegmentScan.Finding.Damaged(SegmentScan.HEADER.length), scan(segment, 0, 0));
     }
 
     /// Entries with bodies of these lengths, and a preallocated sector.
@@ -146,5 +143,14 @@ class SegmentScanTest {
         CRC32C sum = new CRC32C();
         sum.update(entry.array(), 0, entry.position());
         return entry.putInt((int) sum.getValue()).array();
+    }
+
+    /// Scans an open segment that was fully synced.
+    static SegmentScan.Finding scan(byte[] bytes, long first) {
+        return scan(bytes, first, SyncedIndex.UNKNOWN);
+    }
+
+    private static SegmentScan.Finding scan(byte[] bytes, long first, long synced) {
+        return SegmentScan.measure(bytes, first, Segments.Segment.OPEN, synced).finding();
     }
 }

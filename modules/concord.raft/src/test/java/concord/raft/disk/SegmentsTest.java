@@ -1,9 +1,9 @@
 package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +49,7 @@ class SegmentsTest {
         Segments log = log("log_0-9", "log_41-49", "log_inprogress_50");
         assertEquals(9, log.purgeIndex(40, 3 * BYTES));
         log.delete(9);
-        Segments.in(directory).requireFrom(40);
-        assertThrows(
-                ConcordException.OpenFailed.class, () -> Segments.in(directory).requireFrom(39));
+        assertTrue(Segments.in(directory).covers(40, 55));
+        assertFalse(Segments.in(directory).covers(39, 55));
     }
 }

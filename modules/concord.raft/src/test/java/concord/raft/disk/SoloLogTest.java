@@ -13,7 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,11 +31,11 @@ class SoloLogTest {
     private SoloLog begin(long logEnd, long applied) throws IOException {
         StoredMembership.keep(
                 directory, List.of(new Peer("n1", new Endpoint("127.0.0.1", 7000))), 0);
-        try (OfflineGroup group = OfflineGroup.open(directory, 1 << 20)) {
+        try (var group = StoredMembership.storage(directory, RaftStorage.StartupOption.RECOVER)) {
             return SoloLog.beginTerm(
                     group,
                     "n1",
-                    group.configuration().orElseThrow(),
+                    StoredMembership.members(directory).orElseThrow(),
                     logEnd,
                     TermIndex.valueOf(0, applied),
                     SEGMENT_BYTES);
@@ -40,8 +45,14 @@ class SoloLogTest {
     /// The entries after the first configuration, as Ratis' reader sees them.
     private List<LogEntryProto> read() throws IOException {
         List<LogEntryProto> entries = new ArrayList<>();
-        try (OfflineGroup group = OfflineGroup.open(directory, 1 << 20)) {
-            group.read(entries::add);
+        for (Segments.Segment segment : segments()) {
+            LogSegment.readSegmentFile(
+                    segment.path().toFile(),
+                    LogSegmentPath.matchLogSegment(segment.path()).getStartEnd(),
+                    SizeInBytes.ONE_MB,
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    entries::add);
         }
         assertTrue(entries.removeFirst().hasConfigurationEntry());
         return entries;

@@ -34,7 +34,7 @@ class StoredVoteTest {
 
     /// What a member starts with: Concord checks the file, and then Ratis reads it.
     private RaftStorageMetadata believed() throws IOException {
-        var _ = StoredVote.read(group);
+        var _ = StoredVote.read(group).get();
         try (RaftStorage storage = StoredMembership.storage(group, StartupOption.RECOVER)) {
             return storage.getMetadataFile().getMetadata();
         }

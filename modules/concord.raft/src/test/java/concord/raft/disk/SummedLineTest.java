@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
+import concord.raft.Directories;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Json;
 import java.io.IOException;
@@ -23,7 +24,7 @@ class SummedLineTest {
 
     @Test
     void noFlippedBitChangesAnAgreement() throws Exception {
-        try (DataDirectory data = DataDirectory.open(root, "n2", "cluster")) {
+        try (DataDirectory data = Directories.open(root, "n2", "cluster")) {
             data.keepFormation(ADDED.text());
             flipEachBit(root.resolve("formation"), data::formation);
             RestoredDirectory.keepNote(data, Json.object().put("ballot", 7));
@@ -48,7 +49,7 @@ class SummedLineTest {
 
     @Test
     void thisReleaseAndEarlierOnesReadEachOthersFiles() throws IOException {
-        try (DataDirectory data = DataDirectory.open(root, "n2", "cluster")) {
+        try (DataDirectory data = Directories.open(root, "n2", "cluster")) {
             Path file = root.resolve("formation");
             data.keepFormation(ADDED.text());
             assertEquals(ADDED, ClusterProposal.read(Files.readString(file)));

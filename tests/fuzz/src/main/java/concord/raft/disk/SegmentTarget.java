@@ -41,13 +41,18 @@ public final class SegmentTarget implements Target {
     public void accept(byte[] input) {
         byte[] bytes = Inputs.rest(input);
         long synced = Inputs.way(input, 6) - 1L;
-        switch (SegmentScan.scan(bytes, 0, synced)) {
+        switch (SegmentScan.measure(bytes, 0, Long.MAX_VALUE, synced).finding()) {
             case SegmentScan.Finding.Whole _ -> {}
             case SegmentScan.Finding.Damaged(long offset) ->
                     Target.require(offset < bytes.length, "damage lies within the file");
             case SegmentScan.Finding.Torn(long offset, _) ->
                     Target.require(
-                            SegmentScan.scan(Arrays.copyOf(bytes, (int) offset), 0, synced)
+                            SegmentScan.measure(
+                                                    Arrays.copyOf(bytes, (int) offset),
+                                                    0,
+                                                    Long.MAX_VALUE,
+                                                    synced)
+                                            .finding()
                                     instanceof SegmentScan.Finding.Whole,
                             "the repaired segment is whole");
         }

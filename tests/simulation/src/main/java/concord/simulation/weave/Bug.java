@@ -81,7 +81,10 @@ public enum Bug {
                     unhook(weaver, "ConfigurationHooks.install", "installSnapshot", 1);
             case VOTE_WHILE_OPENING ->
                     weaver.returns(RAFT + "health/HealthReport.canServe", CodeBuilder::iconst_1);
-            case EARLY_VOTE -> weaver.skip(RAFT + "disk/PartialLog.discard");
+            case EARLY_VOTE ->
+                    weaver.returns(
+                            RAFT + "disk/GroupRules.namesPredecessor",
+                            code -> code.loadConstant(0));
             case STARTS_AS_FOLLOWER ->
                     unhook(weaver, "MemberHooks.startsAsFollower", "containsInBothConfs", 0);
             case STANDS_FOR_ELECTION ->
@@ -122,7 +125,7 @@ public enum Bug {
                                             ? CodeBuilder::pop2
                                             : null);
             case SHORT_LOG ->
-                    weaver.returns(RAFT + "disk/LogCheck.needed", code -> code.loadConstant(-1L));
+                    weaver.returns(RAFT + "disk/GroupRules.needed", code -> code.loadConstant(-1L));
             case UNWATCHED_FILES -> weaver.skip(RAFT + "FileKeeper.checkFiles");
             case BLIND_REWIND ->
                     weaver.returns(

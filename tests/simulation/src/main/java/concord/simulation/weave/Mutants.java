@@ -47,7 +47,8 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                             RAFT + "read/", "AppliedIndex ReadBarrier RequestCoalescer TermCheck"),
                     Map.entry(RAFT + "apply/", "LogClock LogMachine"),
                     Map.entry(
-                            RAFT + "disk/", "Identity LogCheck SegmentScan SyncedIndex TailRepair"),
+                            RAFT + "disk/",
+                            "GroupRules Identity LogRules SegmentScan SyncedIndex TailRepair"),
                     Map.entry(RAFT + "members/", "ClockSync StartInquiry Witness"),
                     Map.entry(CORE + "machine/", "Deadlines Expiry Leases Sessions"),
                     Map.entry(

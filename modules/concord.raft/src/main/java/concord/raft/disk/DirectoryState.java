@@ -1,0 +1,109 @@
+package concord.raft.disk;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import concord.raft.message.ClusterId;
+import concord.raft.message.ClusterProposal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// All that the [Verdict] on a [DataDirectory] depends on. Reading it changes nothing.
+///
+/// @param mark the text of the [RefusalMark]
+/// @param logs the clusters that have a group in `raft/`
+/// @param isReplacing whether a [GroupReplacement] was interrupted
+/// @param group the files of the member's cluster, if it has one
+public record DirectoryState(
+        Path root,
+        Optional<String> mark,
+        SmallFile<Map<String, String>> format,
+        SmallFile<Identity.Summary> identity,
+        SmallFile<ClusterId> cluster,
+        SmallFile<Formation> formation,
+        SmallFile<JsonNode> reunion,
+        List<ClusterId> logs,
+        boolean isRestored,
+        boolean isReplacing,
+        Optional<GroupState> group) {
+
+    /// The content of the file `formation`, which has no checksum in 0.3.0 and earlier.
+    public record Formation(ClusterProposal agreed, boolean hasChecksum) {
+
+        static SmallFile<Formation> read(Path root) throws IOException {
+            return SmallFile.readText(
+                    root.resolve("formation"),
+                    it ->
+                            new Formation(
+                                    ClusterProposal.read(SummedLine.readOrPlain(it)),
+                                    !SummedLine.isPlain(it)));
+        }
+    }
+
+    /// No server may have the directory open.
+    public static DirectoryState read(DataDirectory directory) throws IOException {
+        Path root = directory.root();
+        SmallFile<ClusterId> cluster = directory.clusterFile();
+        List<ClusterId> logs = DataDirectory.groups(root);
+        GroupReplacement replacement = new GroupReplacement(directory);
+        Optional<ClusterId> id = cluster.value().or(() -> logs.stream().findFirst());
+        Optional<GroupState> group = Optional.empty();
+        if (id.isPresent()) {
+            Path staged = replacement.staged(id.get());
+            group =
+                    Optional.of(
+                            GroupState.read(
+                                    id.get(),
+                                    Files.isDirectory(staged)
+                                            ? staged
+                                            : directory.group(id.get())));
+        }
+        return new DirectoryState(
+                root,
+                new RefusalMark(root).read(),
+                new FormatFile(root).read(),
+                Identity.summary(root),
+                cluster,
+                Formation.read(root),
+                RestoredDirectory.noteFile(root),
+                logs,
+                RestoredDirectory.awaitsId(directory),
+                replacement.isUnfinished(),
+                group);
+    }
+
+    /// A value of the [FormatFile], or the empty string.
+    String note(String name) {
+        return format.value().map(it -> it.get(name)).orElse("");
+    }
+
+    /// The agreement by which the member has entered its present cluster.
+    public Optional<ClusterProposal> agreement() {
+        return formation
+                .value()
+                .map(Formation::agreed)
+                .filter(it ->
+                        group.isPresent() && it.cluster().equals(group.get().cluster().toString()));
+    }
+
+    /// Why the file `identity` is not that of this directory, if it is not.
+    public Optional<String> identityProblem() {
+        String noted = note(Identity.NOTE);
+        if (identity.value().isEmpty()) {
+            return noted.isEmpty() ? identity.damage() : Optional.of(identity.problem());
+        }
+        return noted.isEmpty() || noted.equals(identity.value().get().directory())
+                ? Optional.empty()
+                : Optional.of("its id differs from that in " + format.path());
+    }
+
+    /// What the member has promised in a cluster.
+    Promises promises(ClusterId in) {
+        return identity.value()
+                .filter(it -> identityProblem().isEmpty() && it.cluster().equals(in.toString()))
+                .map(Identity.Summary::promises)
+                .orElse(Promises.NONE);
+    }
+}

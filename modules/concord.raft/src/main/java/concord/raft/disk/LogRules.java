@@ -1,0 +1,228 @@
+package concord.raft.disk;
+
+import concord.raft.disk.GroupState.Scanned;
+import concord.raft.disk.SegmentScan.Finding;
+import concord.raft.disk.Verdict.Refuse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/// The rules of the [Verdict] for segments. They must form one chain from the snapshot to the last
+/// synced entry, and only what a crash can leave is repaired (ADR 4).
+final class LogRules {
+
+    private final GroupState group;
+    private final Path directory;
+    private final long start;
+    private final long needed;
+    private final List<Scanned> log;
+
+    /// @param needed the last entry that the member has synced
+    LogRules(GroupState group, long needed) {
+        this.group = group;
+        this.directory = Segments.directoryOf(group.path());
+        this.start = group.start().getIndex();
+        this.needed = needed;
+        this.log = group.log().stream().filter(it -> !isOvertaken(it)).toList();
+    }
+
+    /// A crash just after a snapshot was received leaves an open segment that ends before it. Ratis
+    /// would vote by its last entry, and could append no other.
+    private boolean isOvertaken(Scanned segment) {
+        return segment.name().isOpen()
+                && !segment.name().isCopy()
+                && segment.isSound()
+                && segment.next() <= start;
+    }
+
+    /// The last entry to which the log continues from the snapshot.
+    TermIndex end() {
+        return end(log);
+    }
+
+    /// Of several chains, the one with the latest entry counts, as in an election.
+    private TermIndex end(List<Scanned> segments) {
+        Set<Long> joints = new HashSet<>();
+        TermIndex end = group.start();
+        for (Scanned segment : segments) {
+            if (segment.next() > start + 1
+                    && (segment.first() <= start + 1 || joints.contains(segment.first()))) {
+                joints.add(segment.next());
+                if (end.getIndex() == start || segment.last().compareTo(end) > 0) {
+                    end = segment.last();
+                }
+            }
+        }
+        return end;
+    }
+
+    Stream<LogEntryProto> configurations() {
+        return log.stream().flatMap(it -> it.configurations().stream());
+    }
+
+    /// Whether the log has every entry from the first on. An installed snapshot can leave none.
+    boolean isUnpurged() {
+        return !log.isEmpty()
+                && log.stream().mapToLong(it -> it.next() - it.first()).sum()
+                        == log.getLast().next();
+    }
+
+    /// Why not even a recovery can use the segments, if it cannot.
+    Optional<Refuse> unreadable() {
+        return spareFiles().or(this::brokenChain);
+    }
+
+    /// Finds the files that are in the way, and without which the log reaches just as far.
+    private Optional<Refuse> spareFiles() {
+        List<Scanned> kept = new ArrayList<>(log);
+        List<Path> spare = new ArrayList<>();
+        Comparator<Scanned> worstFirst =
+                Comparator.comparing(Scanned::isSound)
+                        .thenComparing(it -> !it.name().isCopy())
+                        .thenComparing(it -> !it.name().isOpen());
+        for (Scanned segment : log.stream().sorted(worstFirst).toList()) {
+            List<Scanned> others =
+                    kept.stream().filter(it -> !it.path().equals(segment.path())).toList();
+            if (isInTheWay(segment, others)
+                    && end(others).equals(end())
+                    && segment.last().compareTo(end()) <= 0) {
+                kept.remove(segment);
+                spare.add(segment.path());
+            }
+        }
+        return spare.stream()
+                .findFirst()
+                .map(first ->
+                        new Refuse(
+                                first,
+                                "the log does not need "
+                                        + first
+                                        + ", which is a copy, left over or damaged",
+                                RepairAdvice.keepAll(RepairAdvice.moveAway(spare)),
+                                true));
+    }
+
+    /// Damage may hide entries, so it counts only if they are known to be elsewhere.
+    private boolean isInTheWay(Scanned segment, List<Scanned> others) {
+        boolean isDouble =
+                segment.name().isCopy()
+                        || others.stream()
+                                .anyMatch(it -> overlap(it, segment) || overlap(segment, it));
+        return segment.isSound()
+                ? isDouble
+                : (isDouble || (segment.name().last() <= start && !isBeingTruncated(segment)))
+                        && end().getIndex() >= needed;
+    }
+
+    /// An open segment claims all later entries.
+    private static boolean overlap(Scanned earlier, Scanned later) {
+        return earlier.first() <= later.first() && later.first() <= earlier.name().last();
+    }
+
+    private Optional<Refuse> brokenChain() {
+        long next = 0;
+        for (Scanned segment : log) {
+            boolean isLast = segment.equals(log.getLast());
+            if (segment.first() > Math.max(next, start + 1)) {
+                return Optional.of(gap(Math.max(next, start + 1), segment));
+            } else if (segment.finding() instanceof Finding.Damaged
+                    || (segment.isShort() && !isLast)) {
+                return Optional.of(damaged(segment, RepairAdvice.IF_LOST));
+            } else if (segment.first() < next) {
+                return Optional.of(
+                        Refuse.damaged(
+                                segment.path(),
+                                "it overlaps the segment before it",
+                                RepairAdvice.IF_LOST));
+            }
+            next = segment.next();
+        }
+        return log.stream().flatMap(it -> misnamed(it).stream()).findFirst();
+    }
+
+    /// Only the last segment may be open.
+    private Optional<Refuse> misnamed(Scanned segment) {
+        Path proper =
+                segment.equals(log.getLast())
+                        ? Segments.Segment.open(directory, segment.first()).path()
+                        : segment.name().closedPath(segment.last().getIndex());
+        return !segment.name().isOpen() || segment.path().equals(proper)
+                ? Optional.empty()
+                : Optional.of(
+                        new Refuse(
+                                segment.path(),
+                                "the log needs " + segment.path() + " under another name",
+                                RepairAdvice.keepAll(RepairAdvice.rename(segment.path(), proper)),
+                                true));
+    }
+
+    private Refuse gap(long missing, Scanned segment) {
+        String what =
+                segment.equals(log.getFirst())
+                        ? "begins with entry %s, and %s"
+                                .formatted(
+                                        segment.first(),
+                                        start < 0
+                                                ? "there is no snapshot of the earlier entries"
+                                                : "the newest snapshot ends at " + start)
+                        : "lacks the entries %s to %s".formatted(missing, segment.first() - 1);
+        return new Refuse(
+                directory, "the log in " + directory + " " + what, RepairAdvice.IF_LOST, true);
+    }
+
+    private static Refuse damaged(Scanned segment, String advice) {
+        return new Refuse(
+                segment.path(),
+                "the log is damaged: %s at offset %s does not hold what was written there. Acknowledged writes may be affected"
+                        .formatted(segment.path(), segment.bytes()),
+                advice,
+                true);
+    }
+
+    /// The refusal of a readable log that has lost its last entries.
+    Optional<Refuse> lostEnd() {
+        if (end().getIndex() < needed) {
+            return Optional.of(
+                    new Refuse(
+                            directory,
+                            "the log in %s ends at entry %s, but this member had synced entry %s: its end is missing, and acknowledged writes may be with it"
+                                    .formatted(directory, end().getIndex(), needed),
+                            RepairAdvice.RECOVER_REST,
+                            true));
+        }
+        return log.stream()
+                .filter(it -> it.isShort() && !isBeingTruncated(it))
+                .findFirst()
+                .map(it -> damaged(it, RepairAdvice.RECOVER_REST));
+    }
+
+    /// A truncation first lowers the synced index. A standalone member never truncates.
+    private boolean isBeingTruncated(Scanned segment) {
+        return segment.equals(log.getLast())
+                && segment.finding() instanceof Finding.Whole
+                && group.synced().hasBatches()
+                && segment.last().getIndex() >= group.synced().index();
+    }
+
+    List<Repair> repairs() {
+        List<Repair> repairs = new ArrayList<>();
+        for (Scanned segment : group.log()) {
+            if (segment.finding() instanceof Finding.Torn tail) {
+                repairs.add(new Repair.CutTail(segment.path(), tail));
+            }
+            if (isOvertaken(segment) || (segment.isShort() && segment.next() == segment.first())) {
+                repairs.add(new Repair.Delete(segment.path()));
+            } else if (segment.isShort()) {
+                repairs.add(new Repair.FinishTruncation(segment.name(), segment.last().getIndex()));
+            }
+        }
+        return repairs;
+    }
+}
