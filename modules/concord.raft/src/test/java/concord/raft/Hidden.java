@@ -2,6 +2,7 @@ package concord.raft;
 
 import java.lang.reflect.Field;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reaches state that no API shows.
 public final class Hidden {
@@ -19,6 +20,15 @@ public final class Hidden {
             throw new LinkageError("cannot read " + List.of(names), e);
         }
         return value;
+    }
+
+    /// Overwrites a field.
+    public static void set(Object owner, String name, @Nullable Object value) {
+        try {
+            declared(owner, name).set(owner, value);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot write " + name, e);
+        }
     }
 
     static Field declared(Object owner, String name) throws NoSuchFieldException {

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -19,9 +20,32 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 /// One thread checks.
 public final class FileWatch {
 
-    /// The member renames and deletes files while they are listed, so one finding proves nothing.
-    private static final int FINDINGS_IN_A_ROW = 3;
+    /// Checks are at least 100 ms apart, so a file may be away for a second, as during a rename
+    /// that is undone. More patience would let the member acknowledge more writes to deleted files.
+    private static final int CHECKS_IF_MISSING = 12;
 
+    /// Another file in the place of the member's own is unlikely to go away.
+    private static final int CHECKS_IF_REPLACED = 3;
+
+    /// Something that is wrong.
+    ///
+    /// @param checks how many checks in a row must find something before it is certain
+    private record Finding(String text, int checks) {
+        static Finding missing(String text) {
+            return new Finding(text, CHECKS_IF_MISSING);
+        }
+
+        static Finding replaced(String text) {
+            return new Finding(text, CHECKS_IF_REPLACED);
+        }
+    }
+
+    /// Lists the segments, so that a test can roll the log during a check.
+    interface Lister {
+        Segments in(Path directory) throws IOException;
+    }
+
+    private final Lister lister;
     private final DataDirectory directory;
     private final Identity identity;
     private final SegmentFollower follower = new SegmentFollower();
@@ -33,6 +57,11 @@ public final class FileWatch {
 
     /// Watches a directory from the first [#check] on.
     public FileWatch(DataDirectory directory, Identity identity) {
+        this(directory, identity, Segments::in);
+    }
+
+    FileWatch(DataDirectory directory, Identity identity, Lister lister) {
+        this.lister = lister;
         this.directory = directory;
         this.identity = identity;
     }
@@ -49,17 +78,30 @@ public final class FileWatch {
 
     /// Returns what is wrong, once that is certain. No snapshot may be in installation.
     public Optional<String> check(ClusterId cluster, SyncedIndex synced) throws IOException {
-        Optional<String> finding;
+        Path group = directory.group(cluster);
+        Optional<Finding> finding;
         try {
-            finding = find(directory.group(cluster), synced);
+            finding = findInSmallFiles(group, synced);
+            if (finding.isEmpty()) {
+                int lowerings = synced.lowerings();
+                long index = synced.index();
+                Path log = group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME);
+                List<Segment> segments = lister.in(log).all();
+                finding = findInLog(group, segments, index, lowerings);
+                if (finding.isPresent()
+                        && (lowerings != synced.lowerings()
+                                || !segments.equals(lister.in(log).all()))) {
+                    return Optional.empty(); // a race with the log's writer proves nothing
+                }
+            }
         } catch (NoSuchFileException e) {
-            finding = Optional.of(e.getFile() + " is gone");
+            finding = Optional.of(Finding.missing(e.getFile() + " is gone"));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
         int inARow = finding.isPresent() ? findings + 1 : 0;
         findings = inARow;
-        return finding.filter(it -> inARow >= FINDINGS_IN_A_ROW);
+        return finding.filter(it -> inARow >= it.checks).map(Finding::text);
     }
 
     /// Names a file that the member never deletes, if one is gone. Any thread may ask.
@@ -67,7 +109,7 @@ public final class FileWatch {
         return seen.stream().filter(Files::notExists).findFirst().map(it -> it + " is gone");
     }
 
-    private Optional<String> find(Path group, SyncedIndex synced) throws IOException {
+    private Optional<Finding> findInSmallFiles(Path group, SyncedIndex synced) throws IOException {
         Path root = directory.root();
         Stream.of(
                         root.resolve("format"),
@@ -78,27 +120,27 @@ public final class FileWatch {
                 .forEach(seen::add);
         Optional<String> vanished = vanished();
         if (vanished.isPresent()) {
-            return vanished;
-        }
-        int lowerings = synced.lowerings();
-        long index = synced.index();
-        if (!identity.isInPlace()) {
-            return Optional.of(root.resolve(Identity.FILE) + " was replaced");
+            return vanished.map(Finding::missing);
+        } else if (!identity.isInPlace()) {
+            return Optional.of(Finding.replaced(root.resolve(Identity.FILE) + " was replaced"));
         } else if (!synced.isInPlace()) {
-            return Optional.of(group.resolve(SyncedIndex.FILE) + " was replaced");
+            return Optional.of(
+                    Finding.replaced(
+                            group.resolve(SyncedIndex.FILE)
+                                    + " was replaced, or another process has locked it"));
         }
-        return findInLog(group, index, lowerings);
+        return Optional.empty();
     }
 
-    private Optional<String> findInLog(Path group, long synced, int lowerings) throws IOException {
-        Segments segments = Segments.in(group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME));
+    private Optional<Finding> findInLog(
+            Path group, List<Segment> segments, long synced, int lowerings) throws IOException {
         long end =
                 SnapshotFiles.in(group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME))
                         .stream()
                         .mapToLong(it -> it.at().getIndex())
                         .max()
                         .orElse(-1);
-        for (Segment segment : segments.all()) {
+        for (Segment segment : segments) {
             if (segment.first() - 1 <= end && segment.first() <= synced) {
                 end =
                         Math.max(
@@ -109,7 +151,7 @@ public final class FileWatch {
             }
         }
         return end < synced
-                ? Optional.of("the files in " + group + " lack entry " + (end + 1))
+                ? Optional.of(Finding.missing("the files in " + group + " lack entry " + (end + 1)))
                 : Optional.empty();
     }
 }

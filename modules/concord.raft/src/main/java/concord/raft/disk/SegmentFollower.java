@@ -4,6 +4,7 @@ import concord.raft.disk.Segments.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
@@ -33,7 +34,7 @@ final class SegmentFollower {
 
     private record Cursor(Path segment, int lowerings, long index, long offset) {}
 
-    /// Returns the last entry in the file, up to the synced one.
+    /// Returns the last entry in the file, up to the synced one. A missing file counts as empty.
     ///
     /// @param lowerings see [SyncedIndex#lowerings]
     long follow(Segment open, long synced, int lowerings) throws IOException {
@@ -66,6 +67,8 @@ final class SegmentFollower {
                 cursor = new Cursor(open.path(), lowerings, index, offset);
                 offset = end;
             }
+        } catch (NoSuchFileException rolledOrDeleted) {
+            return open.first() - 1;
         }
         return index - 1;
     }

@@ -1,10 +1,12 @@
 package concord.raft.disk;
 
 import concord.core.file.Sync;
+import concord.raft.peer.Timing;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -27,6 +29,9 @@ public final class SoloLog implements Closeable {
 
     /// More than the headers, length and checksum around the commands of an entry.
     private static final int ENVELOPE_BYTES = 512;
+
+    /// A new segment needs the directory's path, and waits this long for a rename to be undone.
+    private static final Duration RENAME_LIMIT = Duration.ofSeconds(1);
 
     private final Path directory;
     private final long term;
@@ -151,6 +156,7 @@ public final class SoloLog implements Closeable {
                 : "a leader only appends, in its own term (Raft paper, §5.3)";
         failed = true; // until the entry is durable
         if (writer.size() >= segmentBytes) {
+            Timing.await(RENAME_LIMIT, () -> Files.exists(writer.segment().path()));
             writer.trim();
             writer.close();
             writer.segment().closeAt(lastIndex);

@@ -4,6 +4,7 @@ import concord.core.file.Sync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -61,8 +62,11 @@ public final class SyncedIndex implements AutoCloseable {
     private final Path path;
     private final RandomAccessFile file;
 
+    /// Only a channel flushes the drive on macOS, and no interrupt closes one of this kind.
+    private final AsynchronousFileChannel sync;
+
     /// Windows has no keys, but does not let an open file be replaced.
-    private final @Nullable Object key;
+    private @Nullable Object key;
 
     private @Nullable FileLock lock;
     private final boolean hasBatches;
@@ -79,17 +83,22 @@ public final class SyncedIndex implements AutoCloseable {
         this.path = group.resolve(FILE);
         this.file = new RandomAccessFile(path.toFile(), "rw");
         try {
+            this.sync = AsynchronousFileChannel.open(path, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+        try {
             this.key = keyAtPath();
-            boolean isFirstFree = lockOtherByte();
-            if (!isFirstFree || !lockOtherByte()) { // another writer may hold either byte
+            if (!renewLock()) {
                 throw new IOException("another process has locked " + path + ": stop that one");
             }
             write(index);
             file.setLength(BYTES);
-            file.getFD().sync();
+            sync.force(true);
             Sync.force(group);
         } catch (IOException e) {
-            file.close();
+            close();
             throw e;
         }
     }
@@ -124,6 +133,11 @@ public final class SyncedIndex implements AutoCloseable {
     }
 
     /// Takes the lock anew without a gap, and returns false if another process prevents that.
+    private boolean renewLock() throws IOException {
+        boolean isFirstFree = lockOtherByte();
+        return isFirstFree && lockOtherByte(); // another writer may hold either byte
+    }
+
     private boolean lockOtherByte() throws IOException {
         FileLock old = lock;
         long at = old != null && old.position() == LOCKED_BYTE ? LOCKED_BYTE + 1 : LOCKED_BYTE;
@@ -142,20 +156,39 @@ public final class SyncedIndex implements AutoCloseable {
         return next != null;
     }
 
-    /// Whether the file is as this process has left it. This also renews the lock, which an
-    /// application drops if it copies its own directory.
+    /// Whether the file is as this process has left it, and no other has locked it. This also
+    /// renews the lock, which an application drops if it copies its own directory.
     boolean isInPlace() throws IOException {
         Object found = keyAtPath();
         synchronized (this) {
             if (!file.getChannel().isOpen()) {
                 return true;
             }
-            var unused = lockOtherByte();
             byte[] bytes = new byte[BYTES + 1];
             file.seek(0);
             int length = Math.max(0, file.read(bytes));
-            return Objects.equals(key, found)
-                    && parse(ByteBuffer.wrap(bytes, 0, length)).index >= index;
+            if (!renewLock() || parse(ByteBuffer.wrap(bytes, 0, length)).index < index) {
+                return false;
+            }
+            if (Objects.equals(key, found)) {
+                return true;
+            }
+            boolean isSameFile = showsAtPath(index - 1) && showsAtPath(index);
+            if (isSameFile) {
+                key = found;
+            }
+            return renewLock() && isSameFile; // reading the path has dropped the lock
+        }
+    }
+
+    /// Some file systems change the key of a file. Unlike a copy, such a file still shows what is
+    /// written. A crash may leave the probe behind, so it must not exceed the index.
+    private boolean showsAtPath(long probe) throws IOException {
+        write(probe);
+        try {
+            return parse(ByteBuffer.wrap(Files.readAllBytes(path))).index == probe;
+        } finally {
+            write(index);
         }
     }
 
@@ -186,7 +219,7 @@ public final class SyncedIndex implements AutoCloseable {
         index = Math.min(index, kept);
         lowerings.incrementAndGet();
         write(index);
-        file.getFD().sync();
+        sync.force(true);
     }
 
     private void write(long last) throws IOException {
@@ -200,6 +233,8 @@ public final class SyncedIndex implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        file.close();
+        try (file) {
+            sync.close();
+        }
     }
 }

@@ -14,6 +14,7 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Directories;
 import concord.raft.Durable;
+import concord.raft.Hidden;
 import concord.raft.LogOwner;
 import concord.testkit.TestCluster;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The files of a running member are deleted or replaced.
@@ -125,6 +127,28 @@ class LostFilesTest {
             awaitStop(cluster.member("n3"));
             assertEquals(1, cluster.member("n2").backups().create().keys());
             assertFalse(failed.contains("n2") || failed.contains("n3"));
+        }
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void writesGoOnDuringARenameThatIsUndone(LogOwner owner) throws IOException {
+        Path data = directory.resolve("data");
+        Durable member = new Durable(data, owner);
+        int written = 0;
+        try (Concord concord = member.open()) {
+            Object watch = Hidden.field(concord, "member", "engine", "parts", "files");
+            Path away = Files.move(data, directory.resolve("away"));
+            while ((int) Hidden.field(watch, "findings") < 4) {
+                concord.store().put("a", Value.of(++written));
+            }
+            Files.move(away, data);
+            Durable.await(() -> !((FileWatch) watch).isSuspicious());
+            concord.store().put("a", Value.of(++written));
+        }
+        try (Concord concord = member.open()) {
+            assertEquals(Value.of(written), concord.store().get("a").orElseThrow().value());
         }
     }
 

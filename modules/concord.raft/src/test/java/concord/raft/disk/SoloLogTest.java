@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.Durable;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -111,5 +113,19 @@ class SoloLogTest {
         begin(0, 9).close();
 
         assertEquals(List.of(10L), segments().stream().map(Segments.Segment::first).toList());
+    }
+
+    @Test
+    void aRollWaitsForARenameToBeUndone() throws Exception {
+        try (SoloLog log = begin(-1, -1)) {
+            LogEntryProto first = log.append(new byte[SEGMENT_BYTES]);
+            Path away = Files.move(directory.resolve("current"), directory.resolve("away"));
+            var second = new FutureTask<>(() -> log.append(new byte[1]));
+            Thread writer = Thread.ofPlatform().start(second);
+            Durable.await(() -> second.isDone() || writer.getState() == Thread.State.TIMED_WAITING);
+            Files.move(away, directory.resolve("current"));
+
+            assertEquals(List.of(first, second.get()), read());
+        }
     }
 }
