@@ -48,6 +48,12 @@ public final class ProcessLock implements Closeable {
     /// The lock on the second byte. That on the first covers the moment of its renewal.
     private @Nullable FileLock renewed;
 
+    /// The content of `NAME.owner` after this process took the lock. Any other holder changes it.
+    private String signature = "";
+
+    /// Whether another process may have held the lock since it was acquired.
+    private boolean wasLost;
+
     private ProcessLock(Path directory, String name) throws IOException {
         this.path = directory.resolve(name);
         this.owner = directory.resolve(name + ".owner");
@@ -123,9 +129,30 @@ public final class ProcessLock implements Closeable {
         channel.write(StandardCharsets.US_ASCII.encode(Long.toString(self.pid())), 0);
         try {
             Files.writeString(owner, describe(self).orElse(""));
-        } catch (IOException e) { // a member must start on a full disk
+        } catch (IOException e) { // the lock works without it
             LOG.log(System.Logger.Level.WARNING, "cannot write " + owner, e);
         }
+        signature = read(owner);
+    }
+
+    /// Checks that no other process has had the directory since it was locked. One can get in while
+    /// this one is paused, if the lock files are deleted. Call it before a change that rests on
+    /// what was read earlier.
+    ///
+    /// @throws IOException if that cannot be ruled out, even if the lock is held again by now
+    public synchronized void requireHeld() throws IOException {
+        renew();
+        if (wasLost || !isSigned()) {
+            throw new IOException(
+                    "the lock "
+                            + path
+                            + " was lost, so another process may have changed the directory. Stop any"
+                            + " such process and try again, and do not delete the lock files");
+        }
+    }
+
+    private boolean isSigned() {
+        return read(owner).equals(signature);
     }
 
     /// Process ids repeat, but not together with the start time. A process that has ended but was
@@ -152,12 +179,16 @@ public final class ProcessLock implements Closeable {
     }
 
     private void keep() {
-        try {
-            do {
+        for (boolean isOpen = true; isOpen; ) {
+            try {
                 Thread.sleep(RENEWAL);
-            } while (renew());
-        } catch (IOException | InterruptedException e) {
-            LOG.log(System.Logger.Level.WARNING, "cannot renew the lock on " + path, e);
+                isOpen = renew();
+            } catch (InterruptedException | OutOfMemoryError e) {
+                // These come from the application, and the next renewal may succeed.
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.WARNING, "cannot renew the lock on " + path, e);
+                return;
+            }
         }
     }
 
@@ -177,6 +208,7 @@ public final class ProcessLock implements Closeable {
             renewed.release();
         }
         renewed = file.tryLock(1, 1, false);
+        wasLost |= renewed == null;
         if (wasHeld && renewed == null) {
             LOG.log(
                     System.Logger.Level.ERROR,
@@ -188,6 +220,7 @@ public final class ProcessLock implements Closeable {
     }
 
     private void claimAgain(FileChannel lost, boolean wasHeld) {
+        wasLost |= signature.isEmpty() || !isSigned();
         try {
             lost.close();
             claim(holder -> new IllegalStateException("another process has locked it"));
@@ -197,6 +230,7 @@ public final class ProcessLock implements Closeable {
                             + " a second process out, and never blocks a start after a crash.",
                     path);
         } catch (IOException | IllegalStateException e) {
+            wasLost = true;
             fileKey = null;
             renewed = null;
             if (wasHeld) {
@@ -215,7 +249,7 @@ public final class ProcessLock implements Closeable {
     public synchronized void close() {
         if (file != null) {
             try {
-                if (fileKey != null) {
+                if (isSigned()) {
                     Files.deleteIfExists(owner);
                 }
             } catch (IOException e) {
@@ -226,6 +260,7 @@ public final class ProcessLock implements Closeable {
     }
 
     private synchronized void release() {
+        wasLost = true;
         try (FileChannel ignored = file) {
             file = null;
         } catch (IOException e) {

@@ -345,4 +345,9 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
             return paths.toList();
         }
     }
+
+    /// See [ProcessLock#requireHeld].
+    void requireLocked() throws IOException {
+        lock.requireHeld();
+    }
 }

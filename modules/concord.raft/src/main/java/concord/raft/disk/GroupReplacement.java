@@ -51,6 +51,7 @@ public final class GroupReplacement {
     public void commit(ClusterId id) throws IOException {
         forceTree(staging);
         Sync.force(directory.root());
+        directory.requireLocked();
         directory.join(id);
         settle();
     }

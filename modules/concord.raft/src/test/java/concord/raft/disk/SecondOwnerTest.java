@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,8 +41,14 @@ class SecondOwnerTest {
 
     /// The other process. It holds the directory until it is killed.
     public static final class Other {
-        public static void main(String[] arguments) throws InterruptedException {
+        private static final List<SyncedIndex> LOGS = new ArrayList<>();
+
+        public static void main(String[] arguments) throws IOException, InterruptedException {
             try (DataDirectory _ = Directories.open(Path.of(arguments[0]), "n1", "concord")) {
+                Path group = Path.of(arguments[0], "group");
+                if (Files.exists(group)) {
+                    LOGS.add(new SyncedIndex(group, false));
+                }
                 System.out.println("open " + ProcessHandle.current().pid());
                 Thread.sleep(60_000);
             } catch (RuntimeException e) {
@@ -153,6 +160,45 @@ class SecondOwnerTest {
             open(directory).close();
         } finally {
             parent.destroyForcibly();
+        }
+    }
+
+    @Test
+    void aLogThatAnotherProcessHasLockedIsNotInPlace() throws IOException {
+        Path group = Files.createDirectory(directory.resolve("group"));
+        try (var log = new SyncedIndex(group, false)) {
+            Files.copy(group.resolve(SyncedIndex.FILE), copy.resolve("drops the lock"));
+            Process other = start(directory);
+            try {
+                assertTrue(other.inputReader().readLine().startsWith("open"));
+                assertFalse(log.isInPlace());
+            } finally {
+                other.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    /// The other process has ended by then, but may have changed what the recovery has read.
+    @Test
+    void aPausedRecoveryCommitsNothingAfterAnotherProcessWasIn() throws IOException {
+        try (DataDirectory data = open(directory)) {
+            synchronized (Hidden.field(data, "lock")) {
+                Files.delete(directory.resolve("lock"));
+                Files.delete(directory.resolve("lock.owner"));
+                assertTrue(answer(directory).startsWith("open"));
+            }
+            assertThrows(
+                    IOException.class, () -> new GroupReplacement(data).commit(ClusterId.random()));
+            assertFalse(Files.exists(directory.resolve("cluster")));
+        }
+    }
+
+    @Test
+    void aChangedInodeNumberOfTheLockDoesNotEndARecovery() throws IOException {
+        try (DataDirectory data = open(directory)) {
+            Hidden.set(Hidden.field(data, "lock"), "fileKey", "another number");
+            new GroupReplacement(data).commit(ClusterId.random());
+            assertTrue(Files.exists(directory.resolve("cluster")));
         }
     }
 
