@@ -167,6 +167,7 @@ final class AuditWriter implements Runnable {
     }
 
     private boolean step() {
+        Thread.interrupted(); // an application's interrupt would end every wait at once
         TrailFile displaced = displacedUntold.poll();
         if (displaced != null) {
             tell(new AuditEvent.Told("audit.break", "ok", now(), "file", displaced.toString()));
@@ -386,6 +387,7 @@ final class AuditWriter implements Runnable {
                 if (closing && System.nanoTime() - closeBy >= 0) {
                     return false;
                 }
+                Thread.interrupted();
                 LockSupport.parkNanos(this, closing ? RETRY_NANOS / 10 : RETRY_NANOS);
             }
         }

@@ -1,8 +1,9 @@
 package concord.audit;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
@@ -10,7 +11,7 @@ import java.nio.file.Path;
 interface Disk {
 
     /// The real file system.
-    Disk REAL = (path, options) -> new ChannelFile(FileChannel.open(path, options));
+    Disk REAL = RealFile::open;
 
     /// Opens a file.
     File open(Path path, OpenOption... options) throws IOException;
@@ -29,15 +30,24 @@ interface Disk {
         void close() throws IOException;
     }
 
-    /// A file of the file system.
-    record ChannelFile(FileChannel channel) implements File {
+    /// A file of the file system. Unlike a `FileChannel`, it stays open if its thread is
+    /// interrupted.
+    record RealFile(RandomAccessFile file, AsynchronousFileChannel channel) implements File {
+
+        static File open(Path path, OpenOption... options) throws IOException {
+            AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, options);
+            try {
+                return new RealFile(new RandomAccessFile(path.toFile(), "rw"), channel);
+            } catch (IOException e) {
+                channel.close();
+                throw e;
+            }
+        }
 
         @Override
         public void write(ByteBuffer bytes, long position) throws IOException {
-            long at = position;
-            while (bytes.hasRemaining()) {
-                at += channel.write(bytes, at);
-            }
+            file.seek(position);
+            file.write(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
         }
 
         @Override
@@ -47,7 +57,9 @@ interface Disk {
 
         @Override
         public void close() throws IOException {
-            channel.close();
+            try (file) {
+                channel.close();
+            }
         }
     }
 }

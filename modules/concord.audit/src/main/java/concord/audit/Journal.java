@@ -4,6 +4,9 @@ import concord.core.audit.AuditAnchor;
 import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,9 +17,11 @@ import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /// Appends to the trail's files and maintains the head. Not thread-safe.
 ///
@@ -29,6 +34,14 @@ final class Journal implements AutoCloseable {
     interface Room {
         void require(long bytes) throws IOException;
     }
+
+    /// A file may look wrong for a second: a rename may be undone, and a cached size may be old.
+    private static final int LOOKS = 12;
+
+    private static final long LOOK_NANOS = 100_000_000;
+
+    /// Enough for the hash that ends a line.
+    private static final int TAIL_BYTES = 256;
 
     private final Path directory;
     private final Disk disk;
@@ -43,6 +56,11 @@ final class Journal implements AutoCloseable {
     private Optional<Object> fileKey;
 
     private Optional<Object> headKey;
+
+    /// The last bytes before `size`.
+    private byte[] tail;
+
+    private boolean isDisplaced;
 
     /// Whether a failed append may have left bytes after `size`.
     private boolean isTorn;
@@ -83,6 +101,7 @@ final class Journal implements AutoCloseable {
             this.file = create();
         }
         try {
+            this.tail = read(Math.max(0, size - TAIL_BYTES), (int) Math.min(size, TAIL_BYTES));
             this.headWriter = new Head.Writer(disk, directory);
             this.fileKey = key(name.in(directory));
             this.headKey = key(directory.resolve(Head.NAME));
@@ -136,14 +155,45 @@ final class Journal implements AutoCloseable {
     /// Returns the open file's name if something else has moved, replaced, cut or extended it, as
     /// logrotate does. Lines must then go to a new file.
     Optional<TrailFile> displaced() throws IOException {
+        for (int look = 1; !isDisplaced && !isAtPath(); look++) {
+            isDisplaced = look == LOOKS;
+            LockSupport.parkNanos(this, LOOK_NANOS);
+        }
+        return isDisplaced ? Optional.of(name) : Optional.empty();
+    }
+
+    /// Some file systems change the key of a file or report an old size, so the content decides. A
+    /// file with another key may also be a complete copy, and is therefore opened anew.
+    private boolean isAtPath() throws IOException {
         Path path = name.in(directory);
-        boolean isOwn =
-                attributes(path)
-                        .filter(it -> it.size() == size || (isTorn && it.size() > size))
-                        .map(it -> Objects.requireNonNullElse(it.fileKey(), path))
-                        .filter(it -> fileKey.equals(Optional.of(it)))
-                        .isPresent();
-        return isOwn ? Optional.empty() : Optional.of(name);
+        Optional<BasicFileAttributes> found = attributes(path);
+        if (found.isEmpty()) {
+            return false;
+        }
+        Optional<Object> key = found.map(it -> Objects.requireNonNullElse(it.fileKey(), path));
+        if (key.equals(fileKey) && found.get().size() == size) {
+            return true;
+        }
+        try {
+            if (!Arrays.equals(tail, read(size - tail.length, tail.length + (isTorn ? 0 : 1)))) {
+                return false;
+            }
+            if (!key.equals(fileKey)) {
+                Disk.File old = file;
+                file = disk.open(path, StandardOpenOption.WRITE);
+                fileKey = key;
+                old.close();
+            }
+            return true;
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            return false;
+        }
+    }
+
+    private byte[] read(long position, int maxBytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(name.in(directory))) {
+            return Channels.newInputStream(channel.position(position)).readNBytes(maxBytes);
+        }
     }
 
     /// Appends whole lines.
@@ -155,6 +205,9 @@ final class Journal implements AutoCloseable {
         file.write(ByteBuffer.wrap(lines.array(), 0, lines.length()), size);
         isTorn = false;
         size += lines.length();
+        tail =
+                Arrays.copyOfRange(
+                        lines.array(), Math.max(0, lines.length() - TAIL_BYTES), lines.length());
         appended = last;
     }
 
@@ -173,7 +226,9 @@ final class Journal implements AutoCloseable {
     private void noteHead() throws IOException {
         Path head = directory.resolve(Head.NAME);
         if (headKey.isEmpty() || !key(head).equals(headKey)) {
-            Files.createDirectories(directory);
+            if (displaced().isPresent()) { // too early, it would be in the way of a rename back
+                Files.createDirectories(directory);
+            }
             Head.Writer old = headWriter;
             headWriter = new Head.Writer(disk, directory);
             old.close();
@@ -200,6 +255,8 @@ final class Journal implements AutoCloseable {
         file.close();
         file = next;
         size = 0;
+        tail = new byte[0];
+        isDisplaced = false;
         isTorn = false;
         fileKey = key(name.in(directory));
         headWriter.force();
