@@ -200,6 +200,7 @@ final class MulticastDiscovery implements Discovery {
             for (int round = 1; !closed && (announces || !isSettled()); ) {
                 long waitMillis = Duration.ofNanos(next - System.nanoTime()).toMillis();
                 selector.select(Math.max(1, waitMillis));
+                Thread.interrupted(); // an application's interrupt would end every wait at once
                 selector.selectedKeys().clear();
                 receiveAll();
                 if (System.nanoTime() - next >= 0) {

@@ -35,7 +35,7 @@ final class Metronome implements Executor, AutoCloseable {
     }
 
     void start() {
-        thread.execute(this::run);
+        thread.execute(() -> runAfter(0));
     }
 
     /// Says that something has happened. It costs little while the rounds are frequent.
@@ -55,6 +55,14 @@ final class Metronome implements Executor, AutoCloseable {
     }
 
     private void run() {
+        try {
+            runRound();
+        } catch (OutOfMemoryError e) {
+            // The executor repeats the round after the interval, which needs no heap.
+        }
+    }
+
+    private void runRound() {
         isAsleep.set(false);
         boolean wasStirred = isStirred;
         isStirred = false;
@@ -68,13 +76,14 @@ final class Metronome implements Executor, AutoCloseable {
     }
 
     private void hurry() {
-        next.cancel(false);
         runAfter(endedNanos + intervalNanos - System.nanoTime());
     }
 
     /// After [#close] it throws, which ends the rounds.
     private void runAfter(long nanos) {
-        next = thread.schedule(this::run, nanos, TimeUnit.NANOSECONDS);
+        Future<?> replaced = next;
+        next = thread.scheduleWithFixedDelay(this::run, nanos, intervalNanos, TimeUnit.NANOSECONDS);
+        replaced.cancel(false);
     }
 
     /// Runs a task between two rounds.

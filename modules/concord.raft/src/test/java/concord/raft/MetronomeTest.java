@@ -2,11 +2,13 @@ package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +60,20 @@ class MetronomeTest {
             metronome.stir();
             assertRounds(0);
             assertEquals(-1, busyRounds.get());
+        }
+    }
+
+    @Test
+    void aRoundWithoutHeapIsNotTheLast() throws InterruptedException {
+        BooleanSupplier round =
+                () -> {
+                    rounds.release();
+                    throw new OutOfMemoryError("imitated");
+                };
+        try (var metronome =
+                new Metronome("test", Duration.ofMillis(1), Duration.ofDays(1), round)) {
+            metronome.start();
+            assertTrue(rounds.tryAcquire(2, 10, TimeUnit.SECONDS));
         }
     }
 }

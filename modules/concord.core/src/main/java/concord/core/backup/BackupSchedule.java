@@ -163,8 +163,7 @@ public final class BackupSchedule implements AutoCloseable {
         try {
             return closed.await(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
+            return closed.getCount() == 0; // otherwise it is the application's
         }
     }
 

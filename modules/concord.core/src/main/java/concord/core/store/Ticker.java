@@ -87,8 +87,9 @@ public final class Ticker implements AutoCloseable {
             } catch (ConcordException | TimeoutException e) {
                 pause(); // no leader, or too much to do: the deadline stays
             } catch (InterruptedException e) {
-                return;
+                // The loop ends if it came from close.
             }
+            Thread.interrupted(); // an application's interrupt would end every sleep at once
         }
     }
 

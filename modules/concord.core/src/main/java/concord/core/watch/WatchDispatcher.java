@@ -160,6 +160,7 @@ public final class WatchDispatcher implements AutoCloseable {
             if (!watched || newest == position) {
                 // A watch started or an entry applied after this check unparks the thread.
                 LockSupport.park(this);
+                Thread.interrupted(); // an application's interrupt would end every wait at once
                 passBy();
                 continue;
             }

@@ -110,7 +110,7 @@ public final class Router implements AutoCloseable {
                             () -> {
                                 try {
                                     task.run();
-                                } catch (RuntimeException e) {
+                                } catch (RuntimeException | Error e) {
                                     LOG.log(System.Logger.Level.ERROR, "routing failed", e);
                                 }
                             },

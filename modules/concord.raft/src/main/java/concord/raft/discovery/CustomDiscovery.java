@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.spi.MemberDiscovery;
 import concord.raft.peer.Endpoint;
+import concord.raft.peer.Timing;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -84,12 +85,23 @@ public final class CustomDiscovery implements Discovery {
 
     private void run(Duration interval) {
         try {
-            do {
-                last = lookUp();
-            } while (!closed.await(interval.toNanos(), TimeUnit.NANOSECONDS));
+            while (!lookUpAndWait(interval)) {
+                // until it is closed
+            }
             source.unregister();
         } catch (Exception e) {
             log.log(Level.WARNING, "custom discovery cannot unregister this member: " + e);
+        }
+    }
+
+    /// @return whether it is closed
+    private boolean lookUpAndWait(Duration interval) {
+        try {
+            last = lookUp();
+            return closed.await(interval.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException | OutOfMemoryError fromApplication) {
+            Timing.sleep(Timing.POLL);
+            return closed.getCount() == 0;
         }
     }
 

@@ -110,14 +110,18 @@ final class Appender extends LogAppenderBase {
         this.term = server.getInfo().getCurrentTerm();
     }
 
-    /// Runs until Ratis interrupts it, when this member loses leadership or the follower is gone.
+    /// Runs until Ratis stops it, when this member loses leadership or the follower is gone.
     @Override
-    public void run() throws InterruptedException {
+    public void run() {
         try {
-            loop.execute(this::keepTime);
+            loop.repeat(this::keepTime, 0);
             loop.execute(this::woken);
             while (isRunning()) {
-                slowWork.take().run();
+                try {
+                    slowWork.take().run();
+                } catch (InterruptedException e) {
+                    // Ratis stops an appender before it interrupts, and replaces none that returns.
+                }
             }
         } finally {
             hasEnded = true;
@@ -242,8 +246,8 @@ final class Appender extends LogAppenderBase {
             TermIndex previous = before(next);
             if (previous == null || !OpenSegment.has(getRaftLog(), next)) {
                 Endpoint to = address();
-                isCatchingUp = true;
                 slowWork.add(() -> catchUp(next, last, to));
+                isCatchingUp = true;
             } else {
                 send(Excerpt.read(getRaftLog(), previous, next, last));
             }
@@ -268,10 +272,10 @@ final class Appender extends LogAppenderBase {
                 snapshots.send(snapshot, to, parts.opening(getFollowerId()));
                 then = () -> installed(snapshot);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            if (!isRunning()) {
+                return;
+            }
             then = () -> resend(e);
         }
         Runnable result = then;
@@ -359,21 +363,24 @@ final class Appender extends LogAppenderBase {
 
     private void advanceAfter(long nanos) {
         if (!isAdvanceScheduled) {
-            isAdvanceScheduled = true;
             loop.schedule(
                     () -> {
                         isAdvanceScheduled = false;
                         advance();
                     },
                     nanos);
+            isAdvanceScheduled = true;
         }
     }
 
-    /// Sends heartbeats and resends what is lost. Schedules itself.
-    private void keepTime() {
+    /// Sends heartbeats and resends what is lost.
+    ///
+    /// @return the nanoseconds until it is due again, or -1 once this appender has stopped
+    private long keepTime() {
         if (!isRunning()) {
-            return;
+            return -1;
         }
+        isWoken.set(false); // a lack of heap may have kept the task out of the queue
         try {
             checkEntries();
             reportSilence();
@@ -383,8 +390,7 @@ final class Appender extends LogAppenderBase {
         } catch (RuntimeException e) {
             resend(e);
         }
-        long millis = Math.max(1, getHeartbeatWaitTimeMs());
-        loop.schedule(this::keepTime, TimeUnit.MILLISECONDS.toNanos(millis));
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(1, getHeartbeatWaitTimeMs()));
     }
 
     private void checkEntries() {

@@ -235,19 +235,19 @@ public final class Links implements AutoCloseable {
 
     private OutgoingCalls connect(Endpoint to) {
         if (isTicking.compareAndSet(false, true)) {
-            scheduleTick();
+            loop().repeat(this::queueTick, SECOND_NANOS);
         }
         return new OutgoingCalls(this, to);
     }
 
     /// One timer probes all connections, so an idle member wakes once. A task runs after the
     /// sockets are read, so answers that have arrived during a pause of this process count.
-    private void scheduleTick() {
-        loop().schedule(() -> loop().execute(this::tick), SECOND_NANOS);
+    private long queueTick() {
+        loop().execute(this::tick);
+        return SECOND_NANOS;
     }
 
     private void tick() {
-        scheduleTick();
         for (Link link : links.values()) {
             link.control.tick(patienceSeconds);
             link.bulk.tick(patienceSeconds);

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The one thread that serves all of a member's connections to the others. It starts with its first
@@ -35,6 +36,7 @@ public final class NetworkLoop implements Executor, AutoCloseable {
     private static final int TURN_TASKS = 256;
     private static final int CLOSE_MILLIS = 5_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
     /// The owner of a registered channel.
@@ -105,7 +107,31 @@ public final class NetworkLoop implements Executor, AutoCloseable {
     ///
     /// @return cancels the task
     public Runnable schedule(Runnable task, long nanos) {
-        Timer timer = new Timer(task, System.nanoTime() + nanos);
+        return add(new Timer(task, System.nanoTime() + nanos));
+    }
+
+    /// Runs a round after a delay, and then again and again. A round that fails is repeated too,
+    /// and that needs no heap.
+    ///
+    /// @param round returns the nanoseconds until the next round, or a negative number to end
+    public void repeat(LongSupplier round, long nanos) {
+        Timer timer = new Timer(null, System.nanoTime() + nanos);
+        timer.task =
+                () -> {
+                    long delay = RETRY_NANOS;
+                    try {
+                        delay = round.getAsLong();
+                    } finally {
+                        if (delay >= 0) {
+                            timer.dueNanos = System.nanoTime() + delay;
+                            timers.add(timer);
+                        }
+                    }
+                };
+        add(timer);
+    }
+
+    private Timer add(Timer timer) {
         if (Thread.currentThread().equals(thread)) {
             timers.add(timer);
         } else {
@@ -149,6 +175,7 @@ public final class NetworkLoop implements Executor, AutoCloseable {
     }
 
     private void turn(Selector open, Consumer<SelectionKey> selected) throws IOException {
+        Thread.interrupted(); // an application's interrupt would end every wait at once
         long millis = runTimers();
         isAsleep.set(true);
         if (tasks.isEmpty() && !isClosed) {
@@ -255,10 +282,10 @@ public final class NetworkLoop implements Executor, AutoCloseable {
 
     /// Running it cancels it.
     private static final class Timer implements Comparable<Timer>, Runnable {
-        final long dueNanos;
+        long dueNanos;
         volatile @Nullable Runnable task;
 
-        Timer(Runnable task, long dueNanos) {
+        Timer(@Nullable Runnable task, long dueNanos) {
             this.task = task;
             this.dueNanos = dueNanos;
         }

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// An application's discovery is polled, and its failures never look like an empty registry.
@@ -95,5 +97,20 @@ class CustomDiscoveryTest implements MemberDiscovery {
     void aMissingServiceIsNamed() {
         var refused = assertThrows(ConcordException.OpenFailed.class, CustomDiscovery::load);
         assertTrue(refused.toString().contains("0 services of " + MemberDiscovery.class.getName()));
+    }
+
+    @Test
+    void anInterruptDoesNotEndThePolling() throws InterruptedException {
+        Semaphore lookups = new Semaphore(0);
+        MemberDiscovery interrupting =
+                () -> {
+                    lookups.release();
+                    Thread.currentThread().interrupt();
+                    return List.of();
+                };
+        try (var _ =
+                new CustomDiscovery(interrupting, Settings.defaults(), SELF, log, Duration.ZERO)) {
+            assertTrue(lookups.tryAcquire(2, 10, TimeUnit.SECONDS));
+        }
     }
 }

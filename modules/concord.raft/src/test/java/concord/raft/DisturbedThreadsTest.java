@@ -1,0 +1,119 @@
+package concord.raft;
+
+import static concord.raft.Hidden.field;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import concord.core.Concord;
+import concord.core.Settings;
+import concord.raft.net.FrameTransport;
+import concord.raft.peer.Timing;
+import concord.raft.wire.NetworkLoop;
+import concord.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.leader.LogAppender;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// An application shares its heap with a member, and can interrupt its threads.
+class DisturbedThreadsTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @TempDir Path directory;
+
+    /// A thread that keeps the flag cannot wait any more, and spins.
+    private static void assertOutlivesAnInterrupt(Thread thread) throws InterruptedException {
+        thread.interrupt();
+        assertTrue(Timing.await(PATIENCE, () -> !thread.isInterrupted()), "the flag stays");
+        assertFalse(thread.join(Duration.ofMillis(100)), "the thread has ended");
+    }
+
+    @Test
+    void theNetworkThreadOutlivesAnInterrupt() throws InterruptedException {
+        try (NetworkLoop loop = new NetworkLoop()) {
+            assertOutlivesAnInterrupt(
+                    CompletableFuture.supplyAsync(Thread::currentThread, loop).join());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"concord-tick", "concord-hub", "concord-backup"})
+    void aThreadOfTheStoreOutlivesAnInterrupt(String name) throws InterruptedException {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        try (Concord _ =
+                new Durable(directory).with(Settings.BACKUP_INTERVAL, Duration.ofHours(1)).open()) {
+            assertOutlivesAnInterrupt(
+                    Thread.getAllStackTraces().keySet().stream()
+                            .filter(it -> it.getName().equals(name) && !before.contains(it))
+                            .findAny()
+                            .orElseThrow());
+        }
+    }
+
+    @Test
+    void heartbeatsOutliveAnInterrupt() throws InterruptedException {
+        try (TestCluster cluster = TestCluster.of(2).start(directory)) {
+            LogAppender appender = appender(cluster);
+            String name = appender.getFollower().getName();
+            assertOutlivesAnInterrupt(
+                    Thread.getAllStackTraces().keySet().stream()
+                            .filter(it -> it.getName().startsWith(name))
+                            .findAny()
+                            .orElseThrow());
+            assertSends(appender);
+        }
+    }
+
+    @Test
+    void heartbeatsOutliveAMomentWithoutHeap() {
+        try (TestCluster cluster = TestCluster.of(2).start(directory)) {
+            LogAppender appender = appender(cluster);
+            var real = (FrameTransport.Parts) field(appender, "parts");
+            CompletableFuture<Boolean> thrown = new CompletableFuture<>();
+            var failing =
+                    new FrameTransport.Parts(
+                            real.links(),
+                            real.port(),
+                            real.calls(),
+                            real.addresses(),
+                            real.followers(),
+                            id -> {
+                                if (thrown.complete(true)) {
+                                    throw new OutOfMemoryError("imitated");
+                                }
+                                return real.openings().apply(id);
+                            },
+                            real.dismissed());
+            real.links()
+                    .loop()
+                    .execute(() -> {
+                        Hidden.set(appender, "parts", failing);
+                        Hidden.set(
+                                appender, "heartbeats", null); // the next heartbeat opens a stream
+                    });
+            thrown.join();
+            assertSends(appender);
+        }
+    }
+
+    private static LogAppender appender(TestCluster cluster) {
+        Concord leader = cluster.awaitLeader();
+        cluster.awaitApplied();
+        var all = (Map<?, ?>) field(leader, "member", "engine", "mode", "followers", "appenders");
+        return (LogAppender) all.values().iterator().next();
+    }
+
+    private static void assertSends(LogAppender appender) {
+        long before = (long) field(appender, "callId");
+        assertTrue(
+                Timing.await(PATIENCE, () -> (long) field(appender, "callId") > before + 3),
+                "the heartbeats have ended");
+    }
+}
