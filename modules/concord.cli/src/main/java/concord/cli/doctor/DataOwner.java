@@ -57,10 +57,11 @@ public final class DataOwner {
     }
 
     /// Returns the data's owner if it is not `self`. A member's file is better evidence than the
-    /// directory, which may be a volume created by another user.
+    /// directory, which may be a volume created by another user. Without such a file only root is
+    /// warned, since any other user can write there only if the owner has allowed it.
     static Optional<String> otherOwner(Path data, UserPrincipal self) throws IOException {
         Path format = data.resolve("format");
-        Path told = Files.exists(format) ? format : data;
+        Path told = Files.exists(format) || !self.getName().equals("root") ? format : data;
         if (!Files.exists(told)) {
             return Optional.empty();
         }

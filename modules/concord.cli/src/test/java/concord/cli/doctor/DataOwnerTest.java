@@ -33,7 +33,7 @@ class DataOwnerTest {
     void dataOfAnotherUserNameHim() throws IOException {
         String owner = Files.getOwner(directory).getName();
 
-        assertEquals(Optional.of(owner), DataOwner.otherOwner(directory, somebodyElse()));
+        assertEquals(Optional.of(owner), DataOwner.otherOwner(directory, () -> "root"));
         Files.createFile(directory.resolve("format"));
         assertEquals(Optional.of(owner), DataOwner.otherOwner(directory, somebodyElse()));
     }
@@ -48,6 +48,12 @@ class DataOwnerTest {
         assertEquals(
                 Optional.of(file + " belongs to " + owner + " and is not accessible to " + owner),
                 DataOwner.closed(directory, it -> !it.equals(file)).map(DataOwner.Closed::fault));
+    }
+
+    @Test
+    void aFreshVolumeOfAPodHasNoOwner() throws IOException {
+        Files.createDirectory(directory.resolve("lost+found"));
+        assertEquals(Optional.empty(), DataOwner.otherOwner(directory, () -> "10001"));
     }
 
     @Test
