@@ -5,6 +5,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -45,8 +46,10 @@ final class ForcedStart {
                 throw e;
             }
         }
-        Files.writeString(
-                mark, "--force-new-cluster\n", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+        Files.writeString(mark, "--force-new-cluster\n");
+        try (FileChannel file = FileChannel.open(mark, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
         return Optional.of(
                 "This member is a cluster of one, and writes that only others had are lost. Restart it once without --force-new-cluster, or the flag will have no effect the next time. Then add members with empty data directories.");
     }
