@@ -11,6 +11,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.spi.Event;
 import concord.raft.Durable;
+import concord.raft.LogOwner;
 import concord.raft.config.RaftSettings;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// On a full disk writes fail cleanly and nothing acknowledged is lost. Uses a real 48 MB in-memory
 /// file system, which needs root to mount.
@@ -89,6 +92,31 @@ class FullDiskTest {
             assertTrue(belowHalf.contains("limits.disk-reserve"), belowHalf);
             assertFalse(belowHalf.contains("delete keys"), belowHalf);
             assertTrue(store.get("key1").isPresent());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aStartWithoutAFreeBlockSaysSoAndLosesNothing(LogOwner owner) throws IOException {
+        Durable member =
+                new Durable(mountPoint.resolve("data"), owner)
+                        .with(RaftSettings.DISK_RESERVE, 8L << 20);
+        try (Concord concord = member.open()) {
+            concord.store().put("before", Value.of(1));
+        }
+        try (OutputStream ballast = Files.newOutputStream(mountPoint.resolve("ballast"))) {
+            assertThrows(IOException.class, () -> fill(ballast));
+        }
+
+        String why =
+                assertThrows(ConcordException.OpenFailed.class, () -> member.open().close())
+                        .toString();
+        assertTrue(why.contains("No space left on device"), why);
+        assertFalse(why.contains("backup"), why);
+
+        Files.delete(mountPoint.resolve("ballast"));
+        try (Concord concord = member.open()) {
+            assertTrue(concord.store().get("before").isPresent());
         }
     }
 
