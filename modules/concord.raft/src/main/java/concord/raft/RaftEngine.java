@@ -96,6 +96,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
     }
 
     void start(Verdict.Open found) throws IOException {
+        parts.directory.cluster().ifPresent(parts.identity::enter);
         mode.start(found.end(), found.members());
         maintenance.start();
         mode.awaitReady();

@@ -75,7 +75,7 @@ public final class Directories {
     public static void forgetPromises(Path directory) throws IOException {
         try (DataDirectory data = DataDirectory.lock(directory)) {
             Identity identity = Identity.open(data);
-            var _ = identity.promises(ClusterId.random());
+            identity.enter(ClusterId.random());
             identity.save();
         }
     }

@@ -134,6 +134,6 @@ class StartedAloneTest {
                                         ConcordException.OpenFailed.class,
                                         () -> Concord.open(settings))
                                 .getMessage());
-        assertTrue(why.contains("belongs to a cluster with " + others + ": set"), why);
+        assertTrue(why.contains("belongs to a cluster with " + others + ". "), why);
     }
 }

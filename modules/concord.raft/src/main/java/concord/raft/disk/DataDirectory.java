@@ -95,6 +95,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
             case Verdict.Refuse refusal -> throw refusal.failure();
             case Verdict.Open open -> {
                 for (Repair repair : open.repairs()) {
+                    requireLocked();
                     repair.apply(this, observer);
                 }
                 return open;
@@ -110,6 +111,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
                         .filter(it -> Files.isDirectory(Segments.directoryOf(it)));
         if (found.isPresent()) {
             Path group = found.get();
+            requireLocked();
             new ReceivedSnapshots(group).settle();
             TailRepair.sync(Segments.directoryOf(group));
             SyncedIndex.Note synced = SyncedIndex.read(group);
@@ -347,7 +349,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     }
 
     /// See [ProcessLock#requireHeld].
-    void requireLocked() throws IOException {
+    public void requireLocked() throws IOException {
         lock.requireHeld();
     }
 }

@@ -26,7 +26,7 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                         .or(() -> otherName("node.id", node, isRenamed()))
                         .or(() -> otherName("cluster.name", cluster, isUnusedRestore()))
                         .or(this::unknownCluster)
-                        .or(this::foreignLog)
+                        .or(this::secondLog)
                         .or(() -> damagedAgreement(state.formation()))
                         .or(() -> damagedAgreement(state.reunion()))
                         .or(() -> group.isPresent() ? group.get().refusal() : lostIdentity())
@@ -137,8 +137,9 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
     /// Without the file `cluster`, the name of its only group tells its cluster.
     private Optional<Refuse> unknownCluster() {
         SmallFile<ClusterId> file = state.cluster();
-        List<String> logs = state.logs().stream().map(ClusterId::toString).toList();
+
         String noted = state.note(DataDirectory.GROUP_NOTE);
+        List<String> logs = state.logs().stream().map(ClusterId::toString).toList();
         String likely = noted.isEmpty() && logs.size() == 1 ? logs.getFirst() : noted;
         String why;
         if (file.value().isPresent()) {
@@ -158,12 +159,12 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
             return Optional.empty();
         } else {
             why =
-                    logs.isEmpty()
+                    logs.isEmpty() && !state.isRestored()
                             ? "it is missing, and so is the log"
-                            : "it is missing, and there are logs of the clusters " + logs;
+                            : file.problem();
         }
         String advice =
-                logs.contains(likely)
+                logs.contains(likely) || state.isRestored()
                         ? RepairAdvice.keepAll(
                                 "write these lines into " + file.path() + ": " + likely)
                         : RepairAdvice.IF_LOST;
@@ -182,20 +183,32 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                 .isPresent();
     }
 
-    /// Ratis starts every group that it finds.
-    private Optional<Refuse> foreignLog() {
-        return state.logs().stream()
-                .filter(it -> !isStaged() && !it.equals(state.group().orElseThrow().cluster()))
-                .map(it -> DataDirectory.group(state.root(), it))
-                .findFirst()
-                .map(it ->
+    /// Ratis starts every group that it finds. Only a recovery has two, and then of two clusters.
+    private Optional<Refuse> secondLog() {
+        for (ClusterId id : state.logs()) {
+            GroupState own = state.group().orElseThrow();
+            Path log = DataDirectory.group(state.root(), id);
+            if (id.equals(own.cluster()) && !log.equals(own.path())) {
+                return Optional.of(
                         new Refuse(
-                                it,
-                                it
-                                        + " is the log of another cluster than the one in "
-                                        + state.cluster().path(),
-                                RepairAdvice.keepAll(RepairAdvice.moveAway(List.of(it))),
+                                own.path(),
+                                own.path() + " is left over from a restore or a recovery",
+                                RepairAdvice.keepAll(RepairAdvice.moveAway(List.of(own.path()))),
+                                true));
+            } else if (!id.equals(own.cluster()) && !isStaged()) {
+                return Optional.of(
+                        new Refuse(
+                                log,
+                                "data.dir has the logs of two clusters: "
+                                        + own.path()
+                                        + " and "
+                                        + log,
+                                "Keep only one of them in that folder, and write its id into %s. An id that is also in replaced/ is from before a recovery"
+                                        .formatted(state.cluster().path()),
                                 false));
+            }
+        }
+        return Optional.empty();
     }
 
     private static Optional<Refuse> damagedAgreement(SmallFile<?> file) {

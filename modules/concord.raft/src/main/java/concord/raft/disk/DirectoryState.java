@@ -88,6 +88,12 @@ public record DirectoryState(
                         group.isPresent() && it.cluster().equals(group.get().cluster().toString()));
     }
 
+    /// Whether any file beside the group shows that there have been other members.
+    public boolean knowsOthers(String node) {
+        return agreement().filter(it -> !it.others(node).isEmpty()).isPresent()
+                || identity.value().filter(Identity.Summary::hasMetOthers).isPresent();
+    }
+
     /// Why the file `identity` is not that of this directory, if it is not.
     public Optional<String> identityProblem() {
         String noted = note(Identity.NOTE);

@@ -60,7 +60,8 @@ final class GroupRules {
     Open open() {
         LogEnd end = new LogEnd(log.end().getIndex(), vote().term());
         if (purpose == Purpose.RECOVERY) {
-            return new Open(end, members(), List.of());
+            return new Open(
+                    end, members().filter(it -> !isOutdated(it.getLogEntryIndex())), List.of());
         } else if (purpose == Purpose.AUTOPILOT && invitation.isPresent() && !group.hasEntries()) {
             return new Open(
                     LogEnd.NONE, Optional.empty(), List.of(new Repair.UndoJoin(group.cluster())));
@@ -90,7 +91,7 @@ final class GroupRules {
     }
 
     private long appliedIndex() {
-        return Math.max(-1, group.members().value().map(LogEntryProto::getIndex).orElse(-1L));
+        return group.members().value().map(LogEntryProto::getIndex).orElse(-1L);
     }
 
     /// Ratis stores the members with the first chunk of a new member's snapshot.
@@ -118,7 +119,7 @@ final class GroupRules {
                                 "the log of this member is missing from "
                                         + group.path()
                                         + ". A member must not vote without the entries that it has acknowledged",
-                                RepairAdvice.IF_LOST,
+                                group.ifMissing(RepairAdvice.IF_LOST),
                                 true));
     }
 
@@ -208,14 +209,18 @@ final class GroupRules {
     }
 
     /// The member applies the configurations after its snapshot again, but no earlier one.
+    private boolean isOutdated(long configuration) {
+        return Math.max(configuration, -1) < promised.configuration()
+                && promised.configuration() <= group.start().getIndex();
+    }
+
     private Optional<String> membersProblem() {
         if (group.members().damage().isPresent()) {
             return Optional.of(
                     "the cluster's members cannot be read from it ("
                             + group.members().problem()
                             + ")");
-        } else if ((appliedIndex() < promised.configuration()
-                        && promised.configuration() <= group.start().getIndex())
+        } else if (isOutdated(appliedIndex())
                 || (group.snapshot().isPresent() && members().isEmpty())) {
             return Optional.of("it is missing, or older than the snapshot");
         }

@@ -5,10 +5,15 @@ import concord.raft.disk.Segments.Segment;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -22,6 +27,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 /// @param snapshot the newest snapshot, whose content is checked when it is loaded
 /// @param hasTransfer whether a snapshot was received in part
 /// @param log all files that Ratis takes for segments, by their first index
+/// @param renamed other segments and snapshots with a suffix, and their proper names if those are
+///   free
 public record GroupState(
         ClusterId cluster,
         Path path,
@@ -30,17 +37,24 @@ public record GroupState(
         SyncedIndex.Note synced,
         Optional<SnapshotFiles.Newest> snapshot,
         boolean hasTransfer,
-        List<Scanned> log) {
+        List<Scanned> log,
+        SortedMap<Path, Path> renamed) {
+
+    private static final Pattern SUFFIXED =
+            Pattern.compile(
+                    "(log_\\d+-\\d+|log_inprogress_\\d+|snapshot\\.\\d+_\\d+)(?!\\.md5|\\.tmp)\\D.*");
 
     /// A segment with the result of its scan.
     ///
     /// @param last its last intact entry; the index before its first if it has none
     /// @param bytes the offset after that entry
+    /// @param usedBytes the offset after all that was written, intact or not
     record Scanned(
             Segment name,
             Finding finding,
             TermIndex last,
             long bytes,
+            long usedBytes,
             List<LogEntryProto> configurations) {
 
         Path path() {
@@ -81,7 +95,21 @@ public record GroupState(
                 synced,
                 SnapshotFiles.newest(received.current()),
                 received.hasAny(),
-                List.copyOf(log));
+                List.copyOf(log),
+                renamed(List.of(Segments.directoryOf(path), received.current())));
+    }
+
+    private static SortedMap<Path, Path> renamed(List<Path> folders) throws IOException {
+        SortedMap<Path, Path> renamed = new TreeMap<>();
+        for (Path folder : folders) {
+            for (Path file : DataDirectory.list(folder)) {
+                Matcher name = SUFFIXED.matcher(file.getFileName().toString());
+                if (name.matches() && !Files.exists(folder.resolve(name.group(1)))) {
+                    renamed.put(file, folder.resolve(name.group(1)));
+                }
+            }
+        }
+        return renamed;
     }
 
     private static Scanned scan(Segment segment, long withoutHoles) throws IOException {
@@ -93,7 +121,12 @@ public record GroupState(
             }
         }
         return new Scanned(
-                segment, found.finding(), found.last(), found.bytes(), List.copyOf(configurations));
+                segment,
+                found.finding(),
+                found.last(),
+                found.bytes(),
+                found.usedBytes(),
+                List.copyOf(configurations));
     }
 
     /// Parsing every entry would copy the whole log.
@@ -113,6 +146,14 @@ public record GroupState(
     /// The last entry that the snapshot covers.
     TermIndex start() {
         return snapshot.map(SnapshotFiles.Newest::at).orElse(TermIndex.INITIAL_VALUE);
+    }
+
+    /// The advice for missing entries, which a renamed file may hold.
+    String ifMissing(String otherwise) {
+        return renamed.isEmpty()
+                ? otherwise
+                : "To bring back its entries, "
+                        + RepairAdvice.rename(renamed.firstKey(), renamed.firstEntry().getValue());
     }
 
     boolean hasEntries() {

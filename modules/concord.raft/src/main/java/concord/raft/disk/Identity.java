@@ -69,7 +69,7 @@ public final class Identity {
     }
 
     /// The part of the file that the [Verdict] needs.
-    record Summary(String directory, String cluster, Promises promises) {}
+    record Summary(String directory, String cluster, Promises promises, boolean hasMetOthers) {}
 
     static SmallFile<Summary> summary(Path root) throws IOException {
         Path path = root.resolve(FILE);
@@ -77,7 +77,11 @@ public final class Identity {
                 path,
                 text -> {
                     Identity found = parse(path, text);
-                    return new Summary(found.directory, found.cluster, found.promises);
+                    return new Summary(
+                            found.directory,
+                            found.cluster,
+                            found.promises,
+                            !found.sightings.isEmpty());
                 });
     }
 
@@ -127,23 +131,23 @@ public final class Identity {
         return promises.index();
     }
 
-    /// What the member has promised in a cluster. A recovery begins another.
-    public synchronized Promises promises(ClusterId in) {
+    /// Forgets the promises that were made in another cluster, as before a recovery.
+    public synchronized void enter(ClusterId in) {
         if (!cluster.equals(in.toString())) {
             cluster = in.toString();
             promises = Promises.NONE;
         }
-        return promises;
     }
 
     /// Adds to what the member has promised.
     public synchronized void promise(ClusterId in, Promises more) {
-        Promises before = promises(in);
+        enter(in);
+        Promises before = promises;
         promises = before.and(more);
         isUrgent |= promises.term() != before.term() || promises.hasVoted() != before.hasVoted();
     }
 
-    /// Begins a run, durably. A member must start on a full disk, and then overwrites the file.
+    /// Begins a run, durably. If the disk has no room for a new file, it overwrites the old one.
     ///
     /// @param logEnd the last entry that the directory has
     public void beginRun(long logEnd) throws IOException {

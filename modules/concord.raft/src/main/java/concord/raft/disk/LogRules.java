@@ -33,8 +33,7 @@ final class LogRules {
         this.log = group.log().stream().filter(it -> !isOvertaken(it)).toList();
     }
 
-    /// A crash just after a snapshot was received leaves an open segment that ends before it. Ratis
-    /// would vote by its last entry, and could append no other.
+    /// See [Segments#deleteOvertaken], which waits until the snapshot has proved to be intact.
     private boolean isOvertaken(Scanned segment) {
         return segment.name().isOpen()
                 && !segment.name().isCopy()
@@ -85,6 +84,7 @@ final class LogRules {
         List<Path> spare = new ArrayList<>();
         Comparator<Scanned> worstFirst =
                 Comparator.comparing(Scanned::isSound)
+                        .thenComparing(it -> !wasReplaced(it))
                         .thenComparing(it -> !it.name().isCopy())
                         .thenComparing(it -> !it.name().isOpen());
         for (Scanned segment : log.stream().sorted(worstFirst).toList()) {
@@ -109,16 +109,28 @@ final class LogRules {
                                 true));
     }
 
+    /// Terms never fall along a log, so a later leader has replaced the end of such a segment.
+    private boolean wasReplaced(Scanned segment) {
+        return log.stream()
+                .anyMatch(it ->
+                        it.next() <= segment.next()
+                                && it.last().getTerm() > segment.last().getTerm());
+    }
+
     /// Damage may hide entries, so it counts only if they are known to be elsewhere.
     private boolean isInTheWay(Scanned segment, List<Scanned> others) {
-        boolean isDouble =
-                segment.name().isCopy()
-                        || others.stream()
-                                .anyMatch(it -> overlap(it, segment) || overlap(segment, it));
-        return segment.isSound()
-                ? isDouble
-                : (isDouble || (segment.name().last() <= start && !isBeingTruncated(segment)))
-                        && end().getIndex() >= needed;
+        if (segment.name().isCopy()) {
+            return true;
+        } else if (segment.isSound()) {
+            return others.stream().anyMatch(it -> overlap(it, segment) || overlap(segment, it));
+        } else if (!segment.name().isOpen()) {
+            return segment.name().last() <= end().getIndex() && !isBeingTruncated(segment);
+        }
+        return others.stream()
+                .anyMatch(it ->
+                        it.first() == segment.first()
+                                ? it.bytes() >= segment.usedBytes()
+                                : it.first() > segment.first() && it.last().equals(end()));
     }
 
     /// An open segment claims all later entries.
@@ -134,7 +146,7 @@ final class LogRules {
                 return Optional.of(gap(Math.max(next, start + 1), segment));
             } else if (segment.finding() instanceof Finding.Damaged
                     || (segment.isShort() && !isLast)) {
-                return Optional.of(damaged(segment, RepairAdvice.IF_LOST));
+                return Optional.of(damaged(segment, RepairAdvice.recoverUpTo(segment.bytes())));
             } else if (segment.first() < next) {
                 return Optional.of(
                         Refuse.damaged(
@@ -174,7 +186,10 @@ final class LogRules {
                                                 : "the newest snapshot ends at " + start)
                         : "lacks the entries %s to %s".formatted(missing, segment.first() - 1);
         return new Refuse(
-                directory, "the log in " + directory + " " + what, RepairAdvice.IF_LOST, true);
+                directory,
+                "the log in " + directory + " " + what,
+                group.ifMissing(RepairAdvice.IF_LOST),
+                true);
     }
 
     private static Refuse damaged(Scanned segment, String advice) {
@@ -194,7 +209,7 @@ final class LogRules {
                             directory,
                             "the log in %s ends at entry %s, but this member had synced entry %s: its end is missing, and acknowledged writes may be with it"
                                     .formatted(directory, end().getIndex(), needed),
-                            RepairAdvice.RECOVER_REST,
+                            group.ifMissing(RepairAdvice.RECOVER_REST),
                             true));
         }
         return log.stream()
@@ -216,8 +231,7 @@ final class LogRules {
         for (Scanned segment : group.log()) {
             if (segment.finding() instanceof Finding.Torn tail) {
                 repairs.add(new Repair.CutTail(segment.path(), tail));
-            }
-            if (isOvertaken(segment) || (segment.isShort() && segment.next() == segment.first())) {
+            } else if (segment.isShort() && segment.next() == segment.first()) {
                 repairs.add(new Repair.Delete(segment.path()));
             } else if (segment.isShort()) {
                 repairs.add(new Repair.FinishTruncation(segment.name(), segment.last().getIndex()));

@@ -32,9 +32,10 @@ public final class RepairAdvice {
     static final String RECOVER_ALL =
             rebuildOr("this member keeps all its data with concord cluster recover --lost '*'");
 
-    static final String RECOVER_REST =
-            rebuildOr(
-                    "concord cluster recover --lost '*' goes on with what is left, unless you have a newer backup (concord backup restore)");
+    private static final String REST =
+            "concord cluster recover --lost '*' goes on with what is left, unless you have a newer backup (concord backup restore)";
+
+    static final String RECOVER_REST = rebuildOr(REST);
 
     /// Part of a refusal that only an operator may end.
     public static final String ONLY_COPY =
@@ -77,6 +78,15 @@ public final class RepairAdvice {
                 + REPLACE
                 + " If none has, keep data.dir, and "
                 + step;
+    }
+
+    /// The advice for a segment that is intact up to an offset.
+    static String recoverUpTo(long offset) {
+        return rebuildOr(
+                "in a copy of it, truncate that file to "
+                        + offset
+                        + " bytes and delete all later segments. Then "
+                        + REST);
     }
 
     static String moveAway(List<Path> files) {

@@ -70,8 +70,14 @@ final class SegmentScan {
     ///
     /// @param last its last intact entry; the index before its first if it has none
     /// @param bytes the offset after that entry
+    /// @param usedBytes the offset after all that was written, intact or not
     /// @param entries the protobuf of each intact entry
-    record Extent(Finding finding, TermIndex last, long bytes, List<ByteBuffer> entries) {}
+    record Extent(
+            Finding finding,
+            TermIndex last,
+            long bytes,
+            long usedBytes,
+            List<ByteBuffer> entries) {}
 
     /// Scans a segment.
     ///
@@ -85,6 +91,7 @@ final class SegmentScan {
                 scan.scan(endIndex),
                 TermIndex.valueOf(scan.lastTerm, scan.lastIndex),
                 scan.validBytes,
+                scan.lastNonZero + 1L,
                 scan.entries);
     }
 

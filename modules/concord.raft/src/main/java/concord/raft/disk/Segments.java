@@ -1,5 +1,6 @@
 package concord.raft.disk;
 
+import concord.core.file.Sync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -45,7 +46,11 @@ public record Segments(Path directory, List<Segment> all) {
         }
 
         SegmentScan.Extent scan(long syncedIndex) throws IOException {
-            return SegmentScan.measure(Files.readAllBytes(path), first, last, syncedIndex);
+            return SegmentScan.measure(
+                    Files.isDirectory(path) ? new byte[0] : Files.readAllBytes(path),
+                    first,
+                    last,
+                    syncedIndex);
         }
 
         boolean isOpen() {
@@ -109,6 +114,20 @@ public record Segments(Path directory, List<Segment> all) {
             }
         }
         return reached >= upTo;
+    }
+
+    /// Deletes an open segment that ends before a loaded snapshot, as a crash leaves it just after
+    /// the snapshot was received. Ratis would vote by its last entry, and could append no other.
+    Segments deleteOvertaken(long snapshotIndex) throws IOException {
+        for (Segment segment : all) {
+            if (segment.isOpen()
+                    && segment.first <= snapshotIndex
+                    && segment.scan(SyncedIndex.UNKNOWN).last().getIndex() < snapshotIndex) {
+                Files.delete(segment.path);
+                Sync.force(directory);
+            }
+        }
+        return in(directory);
     }
 
     /// The index up to which the log can be purged because a snapshot covers it.

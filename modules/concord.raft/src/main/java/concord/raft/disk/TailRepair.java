@@ -74,8 +74,8 @@ final class TailRepair {
         try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
             out.write(content);
             out.setLength(content.length);
-            out.getFD().sync();
         }
+        Sync.force(file);
     }
 
     private static Path copy(Path segment, Path copies) throws IOException {

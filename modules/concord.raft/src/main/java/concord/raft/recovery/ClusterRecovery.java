@@ -79,6 +79,16 @@ public final class ClusterRecovery {
             Verdict.Open found =
                     directory.open(Verdict.of(state, node, name, Purpose.RECOVERY), observer);
             ClusterId old = directory.cluster().orElseThrow(() -> neverInCluster(root));
+            if (found.members().isEmpty() && found.end().index() < 0) {
+                throw nothing(old);
+            } else if (found.members().isEmpty()
+                    && state.knowsOthers(node)
+                    && ClusterSettings.isStandalone(settings)) {
+                throw new ConcordException.OpenFailed(
+                        "the list of members is lost from "
+                                + root
+                                + ", so the recovery cannot check that the others are gone: give their addresses in cluster.members");
+            }
             Verdict start = Verdict.of(state, node, name, Purpose.CLUSTER);
             if (start instanceof Verdict.Refuse refusal) {
                 QueuedLogger.named("concord.raft")
@@ -92,7 +102,9 @@ public final class ClusterRecovery {
                 Identity.create(directory); // nothing in it matters to a new cluster
             }
             return recovered;
-        } catch (IOException e) {
+        } catch (ConcordException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
             throw failed(root, e);
         }
     }
@@ -101,9 +113,6 @@ public final class ClusterRecovery {
     private Recovered recover(
             DataDirectory directory, ClusterId old, Verdict.Open found, boolean opens)
             throws IOException {
-        if (found.members().isEmpty() && found.end().index() < 0) {
-            throw nothing(old);
-        }
         // If the list of members is lost, only the settings know of others.
         Map<String, RaftPeer> members =
                 found.members()
@@ -136,6 +145,7 @@ public final class ClusterRecovery {
             TermIndex at =
                     TermIndex.valueOf(
                             Math.max(found.end().term(), last.getTerm()), last.getIndex() + 1);
+            directory.requireLocked();
             ClusterId fresh = ClusterId.random();
             GroupReplacement replacement = new GroupReplacement(directory);
             try (Image image = machine.capture()) {
@@ -143,6 +153,7 @@ public final class ClusterRecovery {
                 // The replay may have taken a while.
                 survivors.requireNone(peers, discover(network));
             } catch (IOException | RuntimeException e) {
+                directory.requireLocked();
                 replacement.discard();
                 throw e;
             }

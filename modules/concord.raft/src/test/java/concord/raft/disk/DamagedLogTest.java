@@ -183,7 +183,9 @@ class DamagedLogTest {
 
         var refused = assertThrows(ConcordException.OpenFailed.class, large::open);
 
-        assertNamesFileAndRemedy(refused, snapshot);
+        assertTrue(refused.toString().contains("move " + snapshot + " out of"), refused::toString);
+        Files.delete(snapshot);
+        large.open().close();
     }
 
     private static void assertAllThere(Concord concord) {
@@ -196,7 +198,7 @@ class DamagedLogTest {
     private static void assertNamesFileAndRemedy(ConcordException.OpenFailed refused, Path file) {
         String message = String.valueOf(refused.getMessage());
         assertTrue(message.contains(file.toString()), message);
-        assertTrue(message.contains(RepairAdvice.REBUILD), message);
+        assertTrue(message.contains("Move data.dir aside"), message);
     }
 
     private static byte[] flip(Path file, int offset) throws IOException {

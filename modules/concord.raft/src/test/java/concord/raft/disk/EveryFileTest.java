@@ -224,6 +224,12 @@ class EveryFileTest {
         }
     }
 
+    @Test
+    void aSnapshotThatDoesNotLoadCostsNoSegment() throws IOException {
+        Files.createFile(member.snapshots().resolve("snapshot.4_500"));
+        assertRefused("snapshot.4_500 is damaged");
+    }
+
     private void assertRefused(String why) throws IOException {
         List<Path> files = Directories.files(data);
         String reason =

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.Directories;
 import concord.raft.Hidden;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class FileWatchTest {
 
     @BeforeEach
     void open() throws IOException {
-        data = DataDirectory.open(parent.resolve("volume/data"), "n1", "concord");
+        data = Directories.open(parent.resolve("volume/data"), "n1", "concord");
         identity = Identity.create(data);
         identity.save();
         log = Files.createDirectories(data.segments(cluster));

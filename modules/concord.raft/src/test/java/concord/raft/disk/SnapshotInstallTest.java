@@ -25,12 +25,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A follower installs the leader's snapshot. The tests take Ratis' steps: pause the machine, move
 /// the old snapshots aside, move the new one in, and reinitialize.
@@ -133,6 +136,19 @@ class SnapshotInstallTest {
         } finally {
             snapshots.finish(null, 0, Duration.ZERO);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, false", "10, true", "11, true"})
+    void aStartKeepsTheLogOnlyIfItReachesTheSnapshot(long last, boolean isKept) throws IOException {
+        Path log = group.resolve("current");
+        try (SegmentWriter segment = new SegmentWriter(log, 0)) {
+            for (long index = 0; index <= last; index++) {
+                segment.append(LogEntryProto.newBuilder().setTerm(1).setIndex(index).build());
+            }
+        }
+        snapshots.purgeLog();
+        assertEquals(isKept, Files.exists(log.resolve("log_inprogress_0")));
     }
 
     private void install(long index) throws IOException {

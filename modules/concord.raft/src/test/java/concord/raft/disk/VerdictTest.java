@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The verdict on generated directories, without a member. `EveryFileTest` follows its advice.
 class VerdictTest {
@@ -100,21 +101,21 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0-4/1 5-9/2+, 9, 0",
-        "0-4/1 5-4/1+, 4, 0",
-        "s7, 7, 0",
-        "s7 8-7/1+, 7, 0",
-        "s7 0-7/1+, 7, 0",
-        "s7 0-6/1+, 7, 1",
-        "s7 0-6/1+ 8-9/2+, 9, 1",
-        "s7 0-2/1 7-9/1+, 9, 0",
-        "s7 0-2/1 8-8/1+, 8, 0"
+        "0-4/1 5-9/2+, 9",
+        "0-4/1 5-4/1+, 4",
+        "s7, 7",
+        "s7 8-7/1+, 7",
+        "s7 0-7/1+, 7",
+        "s7 0-6/1+, 7",
+        "s7 0-6/1+ 8-9/2+, 9",
+        "s7 0-2/1 7-9/1+, 9",
+        "s7 0-2/1 8-8/1+, 8"
     })
-    void whatACrashLeavesOpens(String files, long end, int repairs) throws IOException {
+    void whatACrashLeavesOpens(String files, long end) throws IOException {
         write(files, end, 2);
         var open = assertInstanceOf(Verdict.Open.class, verdict(Purpose.CLUSTER));
         assertEquals(new LogEnd(end, 2), open.end());
-        assertEquals(repairs, open.repairs().size());
+        assertEquals(List.of(), open.repairs());
     }
 
     @ParameterizedTest
@@ -127,6 +128,7 @@ class VerdictTest {
         "0-4/1 0-4/1+ 5-9/2+, log_inprogress_0 out of",
         "0-4/1 0-12/1+ 5-9/2+, log_inprogress_0 out of",
         "0-4/1 0-12/1 5-9/2+, log_0-12 out of",
+        "0-2/1 3-6/2 0-6/1 7-9/2+, log_0-6 out of",
         "0-4/1 5-9/2+ 13-14/1+, log_inprogress_13 out of",
         "s7 0-7/1 0-2/1+.bak 8-9/1+, log_inprogress_0.bak out of",
         "0-4/1+ 5-9/2+, log_inprogress_0 to log_0-4",
@@ -140,6 +142,30 @@ class VerdictTest {
             String message = refusal(purpose).failure().toString();
             assertTrue(message.contains(expected), message);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0-20/1+, log_inprogress_0", "0-20/1, log_0-20"})
+    void aShorterCopyIsNoSubstituteForADamagedSegment(String segment, String name)
+            throws IOException {
+        write(segment + " 0-15/1+.bak", -1, 1);
+        FileFault.GARBLED.strike(group.resolve("current").resolve(name), temporary);
+        assertFalse(refusal(Purpose.CLUSTER).advice().contains("keep all"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sm/snapshot.1_3", "current/log_4-6", "current/log_inprogress_7"})
+    void aRenamedFileIsFound(String name) throws IOException {
+        write("s3 4-6/1 7-9/1+", 9, 1);
+        Path renamed = Files.move(group.resolve(name), group.resolve(name + "~"));
+        assertTrue(refusal(Purpose.CLUSTER).advice().contains("rename " + renamed));
+    }
+
+    @Test
+    void aLeftoverOfARecoveryDoesNotReplaceTheLog() throws IOException {
+        write("0-9/1+", 9, 1);
+        Path leftover = Files.createDirectories(root.resolve("recovering/" + CLUSTER));
+        assertEquals(leftover, refusal(Purpose.RECOVERY).file());
     }
 
     @Test

@@ -90,7 +90,7 @@ class StartErrorsIT {
         }
 
         assertEquals(
-                "concord: data.dir DIR/data belongs to node.id 'n1', but node.id is 'n2': set it"
+                "concord: data.dir DIR/data belongs to node.id 'n1', but node.id is 'n2'. Nothing was changed. Set it"
                         + " back, or use another data.dir. The name is stored in DIR/data/format",
                 refusal(FAILED, "start", "--http-port", "0", "--node-id", "n2"));
     }
