@@ -150,6 +150,32 @@ class WrongDirectoryTest {
         assertEquals(3, get("n2"));
     }
 
+    /// The originals have had as many runs as the copies, so no lineage shows where they parted.
+    @Test
+    void aForkThatNoLineageShowsIsKept() throws IOException {
+        start("n1", "n2", "n3");
+        put("n1", 1);
+        assertEquals(1, get("n2"));
+        stop("n1", "n2");
+        Path first = copy("n1");
+        Path second = copy("n2");
+        for (int run = 0; run < 2; run++) {
+            start("n1", "n2");
+            put("n3", 2);
+            stop("n1", "n2");
+        }
+        stop("n3");
+        Directories.putBack(first, data("n1"));
+        Directories.putBack(second, data("n2"));
+        start("n1", "n2");
+        put("n1", 3);
+        stop("n1", "n2");
+
+        start("n3");
+        assertRefused("n1", "If so, " + RepairAdvice.ONLY_COPY);
+        assertRefused("n2", "If so, " + RepairAdvice.ONLY_COPY);
+    }
+
     private void goOnWith(String id) throws IOException {
         stopAll();
         Files.deleteIfExists(data(id).resolve("diverged"));
@@ -169,6 +195,7 @@ class WrongDirectoryTest {
 
         Directories.putBack(old, data("n2"));
         assertRefused("n2", "data.dir is a copy from the past, or has lost entries");
+        assertRefused("n2", "Move data.dir aside");
     }
 
     @ParameterizedTest
@@ -269,7 +296,7 @@ class WrongDirectoryTest {
                                 ConcordException.OpenFailed.class,
                                 () -> running.put(id, Concord.open(settings(id, "n1", "n2", "n3"))))
                         .toString();
-        assertTrue(reason.contains(why) && reason.contains("Move data.dir aside"), reason);
+        assertTrue(reason.contains(why) && reason.contains("data.dir aside"), reason);
     }
 
     private void rebuild(String id, String at) throws IOException {

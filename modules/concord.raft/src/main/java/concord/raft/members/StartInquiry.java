@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// Asks all members that can be reached what they know of this one, before it takes part in Raft.
@@ -62,7 +63,27 @@ public final class StartInquiry {
                         .filter(it -> it.id().equals(self) && !places.contains(it.address()))
                         .map(Peer::address)
                         .toList());
-        answers.values().forEach(it -> witness.judge(it, stored.getLogEntryIndex()));
+        witness.judgeAtStart(
+                answers.values(),
+                stored.getLogEntryIndex(),
+                coversEveryMajority(stored.getCurrentPeers())
+                        && coversEveryMajority(stored.getPreviousPeers()));
+    }
+
+    /// Whether each majority of the voters has a member that has answered, so that no commit is on
+    /// this member alone. It does not listen yet, so two copies never count on each other.
+    private boolean coversEveryMajority(Collection<RaftPeer> voters) {
+        return 2
+                        * voters.stream()
+                                .flatMap(it -> Peer.of(it).stream())
+                                .filter(this::hasAnswered)
+                                .count()
+                >= voters.size();
+    }
+
+    private boolean hasAnswered(Peer voter) {
+        return answers.values().stream()
+                .anyMatch(it -> it.node().equals(voter.id()) && voter.matches(it.directory()));
     }
 
     private void ask(Collection<Endpoint> places) {

@@ -14,6 +14,7 @@ import concord.raft.net.Followers;
 import concord.raft.peer.Peer;
 import concord.raft.wire.PeerCall;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,6 +39,9 @@ public final class Witness {
 
     /// See [Lineage#endOfCopy].
     private final AtomicLong endOfCopy = new AtomicLong(Long.MAX_VALUE);
+
+    /// Whether this member was refused at its start, while running members had all its commits.
+    private volatile boolean isDispensable;
 
     /// @param end this member's last synced entry, and then its term
     /// @param precedesJoin whether a log index is from before this member was added
@@ -102,10 +106,22 @@ public final class Witness {
         }
     }
 
+    /// Compares this member with the answers to its [StartInquiry].
+    ///
+    /// @param own the index of this member's configuration
+    /// @param haveItsCommits whether the members that have answered have all that it has committed
+    void judgeAtStart(Collection<Handshake> answers, long own, boolean haveItsCommits) {
+        isDispensable = haveItsCommits;
+        answers.forEach(it -> judge(it, own));
+        if (finding.get() == null) {
+            isDispensable = false; // from now on it may commit, and others may rely on its answers
+        }
+    }
+
     /// Compares this member with the handshake from any address.
     ///
     /// @param own the index of this member's configuration
-    public void judge(Handshake other, long own) {
+    private void judge(Handshake other, long own) {
         if (!other.cluster().equals(context.id())) {
             return;
         }
@@ -196,15 +212,20 @@ public final class Witness {
     }
 
     /// Copies that are a majority acknowledge writes which no witness has. A copy cannot always
-    /// tell that it was one of them.
+    /// tell that it was one of them, so it is kept unless it is known to be dispensable.
     private String withRisk(String why) {
         if (why.contains(RepairAdvice.ONLY_COPY)) {
             return why;
         }
         long last = end.get().index();
-        return last > endOfCopy.get()
-                ? "%s. Since it was put back, it has gone on to entry %s, so %s"
-                        .formatted(why, last, RepairAdvice.ONLY_COPY)
-                : why + ". " + RepairAdvice.IF_SEVERAL;
+        if (last > endOfCopy.get()) {
+            return "%s. Since it was put back, it seems to have gone on to entry %s, so %s"
+                    .formatted(why, last, RepairAdvice.ONLY_COPY);
+        }
+        return isDispensable
+                ? why + ". " + RepairAdvice.IF_SEVERAL
+                : why
+                        + ". It cannot tell whether other members were put back too. If so, "
+                        + RepairAdvice.ONLY_COPY;
     }
 }
