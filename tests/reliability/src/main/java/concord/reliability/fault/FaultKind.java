@@ -15,6 +15,7 @@ public enum FaultKind {
     SECTORS("machines lose power, and any sectors that were not synced"),
     SLOW("links carry a few megabytes a second while large values are written"),
     LOST_LOG("a member has lost its directory raft/, and nothing else"),
+    LOST_LOCK("the lock files of a member are deleted, and a second process starts on its data"),
     FLIP("a bit has flipped in a file of a member that was stopped"),
     RENAMES("a process dies between two renames while it writes or receives a snapshot"),
     DEAD_HEIR("leadership is transferred to a dead member"),

@@ -37,6 +37,7 @@ public final class Injector {
             case BUILD -> ofProcess(target, () -> machines.build(target));
             case SLOW -> new SlowLinks(scene).run(variant);
             case LOST_LOG -> new LostLog(scene).run(target);
+            case LOST_LOCK -> new LostLock(scene).run(target, variant);
             case FLIP -> new FlippedBit(scene).run(target);
             case RENAMES -> new InterruptedRenames(scene).run(target, variant);
             case DEAD_HEIR -> new DeadSuccessor(scene).run(target);

@@ -26,6 +26,21 @@ record Launch(
     private static final String FRUGAL =
             "-XX:TieredStopAtLevel=1 -Dconcord.warm-up=false -Xms128m -XX:MetaspaceSize=128m";
 
+    /// Prepares a second process on a member's data. It runs in the harness's network namespace, so
+    /// that no busy port keeps it out.
+    ProcessBuilder prepareSecond(Setup setup, Path directory, Path data) {
+        List<String> command =
+                List.of(
+                        setup.image().resolve("bin/concord").toString(),
+                        "start",
+                        "--cluster-name=reliability",
+                        "--node-id=n" + number,
+                        "--data-dir=" + data);
+        return ServerProcess.prepare(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
+    }
+
     /// Prepares the process.
     ///
     /// @param directory the machine's directory

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -211,6 +212,30 @@ public final class Machine {
 
     private Path lost() {
         return directory.resolve("lost");
+    }
+
+    /// Deletes the lock files, as a start script does that takes them for stale.
+    public void deleteLockFiles() {
+        Tools.run("sh", "-c", "rm -f \"$0\"/lock* \"$0\"/raft/*/in_use.lock", data().toString());
+    }
+
+    /// Runs a second process on the data until it ends or the time is up, and returns its last
+    /// lines.
+    public String runSecondProcess(Duration limit) {
+        Output said = new Output(name(), directory.resolve("second-output"));
+        try {
+            Process second =
+                    launch.prepareSecond(usual, directory, data())
+                            .redirectOutput(said.forNewProcess())
+                            .start();
+            second.onExit()
+                    .completeOnTimeout(second, limit.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            second.destroyForcibly().onExit().join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return said.lastLines();
     }
 
     /// Flips a bit in any file of the dead process.
