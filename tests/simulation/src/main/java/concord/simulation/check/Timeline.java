@@ -20,6 +20,7 @@ public final class Timeline {
     private final Set<RareState> reached = EnumSet.noneOf(RareState.class);
     private final Set<String> unchecked = new TreeSet<>();
     private String failure = "";
+    private boolean hasOneHistory = true;
 
     /// Adds a line, with the time and the caller's machine.
     public void note(String text) {
@@ -46,8 +47,20 @@ public final class Timeline {
         }
     }
 
+    /// Records that the cluster gets a second history, in which the usual invariants do not hold.
+    public void fork() {
+        hasOneHistory = false;
+    }
+
     /// Ends the simulation with a broken invariant. Only the first one counts.
     public void fail(String invariant) {
+        if (hasOneHistory) {
+            failInAnyHistory(invariant);
+        }
+    }
+
+    /// Like [#fail(String)], for an invariant that also holds after a [#fork].
+    public void failInAnyHistory(String invariant) {
         if (failure.isEmpty()) {
             failure = invariant;
             note("FAILED: " + invariant);

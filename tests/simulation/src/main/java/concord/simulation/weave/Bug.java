@@ -50,6 +50,9 @@ public enum Bug {
     BLIND_REWIND,
     ANY_DIRECTORY,
     NO_SIGHTINGS,
+    TRUSTED_RUN,
+    FORK_AS_LAG,
+    HIDDEN_FORK,
     NO_OBJECTION,
     NO_INQUIRY,
     UNDISCOVERED_MAJORITY,
@@ -135,6 +138,11 @@ public enum Bug {
                     weaver.returns(RAFT + "peer/Peer.directoryOf", code -> code.loadConstant(""));
             case NO_SIGHTINGS ->
                     weaver.returns(RAFT + "message/Lineage.lacks", CodeBuilder::iconst_0);
+            case TRUSTED_RUN ->
+                    weaver.returns(RAFT + "message/Lineage.isBehind", CodeBuilder::iconst_0);
+            case FORK_AS_LAG ->
+                    weaver.returns(RAFT + "members/Witness.withRisk", code -> code.aload(1));
+            case HIDDEN_FORK -> pass(weaver, RAFT + "members/StartInquiry.coversEveryMajority");
             case NO_OBJECTION ->
                     weaver.returns(
                             RAFT + "members/Witness.objection",

@@ -184,6 +184,14 @@ final class ProgramRules {
         weaver.before(RAFT + "wire/AppendReply.encoded", hooks + "acknowledges");
         weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
         weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");
+        Hook keepsRun = Hook.of(hooks + "keepsRun");
+        weaver.atEntry(
+                RAFT + "disk/Identity.beginRun",
+                code -> {
+                    keepsRun.call(code);
+                    code.ifThen(CodeBuilder::return_);
+                });
+        weaver.before(RAFT + "disk/RefusalMark.setOrLog", hooks + "isRefused");
         weaver.after(RAFT + "disk/SetAside.move", hooks + "setsAside");
         weaver.before(RAFT + "ClusterStart.end", hooks + "opens");
         // A member would catch the error.

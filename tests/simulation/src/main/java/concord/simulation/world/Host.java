@@ -52,6 +52,9 @@ final class Host {
     /// Whether its disk has ever been wrong, so that its member may be refused at any time.
     boolean wasTouched;
 
+    /// Whether its next start begins no new run, like a machine that is reverted with its memory.
+    boolean keepsRun;
+
     /// The disk that an earlier member of its name had.
     @Nullable Disk predecessor;
 
@@ -191,6 +194,7 @@ final class Host {
     /// Records that its member has no data.
     void beginAnew() {
         wrong = null;
+        keepsRun = false;
         id = name;
         isFounder = false;
         hasOpened = false;

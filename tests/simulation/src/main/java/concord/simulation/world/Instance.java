@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.raft.apply.LogClock;
+import concord.raft.disk.RepairAdvice;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
 import concord.simulation.check.Grants;
@@ -148,7 +149,9 @@ final class Instance implements Observer {
 
     /// Makes its clients call at once.
     void prompt() {
-        Objects.requireNonNull(application).prompt();
+        if (application != null) {
+            application.prompt();
+        }
     }
 
     void start() {
@@ -179,8 +182,10 @@ final class Instance implements Observer {
             if (host.wrong instanceof WrongDisk.Damaged) {
                 host.wrong = null;
             }
-            application = new Application(surroundings(), opened);
-            application.start();
+            if (!world.fork.hasBegun()) {
+                application = new Application(surroundings(), opened);
+                application.start();
+            }
             stop.join();
         } catch (ConcordException e) {
             if (stop.isDone()) {
@@ -247,6 +252,10 @@ final class Instance implements Observer {
         world.timeline.note("stops: " + reason);
         world.stirs();
         host.downUntil = World.now() + 1_000 * World.MILLI;
+        if (world.fork.hasBegun()) {
+            stop.complete(() -> {}); // no operator steps in
+            return;
+        }
         if (reason.contains("its clock or this member's is wrong")
                 && host.wallOffsetMillis < Nemesis.JUMP_MILLIS) {
             host.wallOffsetMillis = Nemesis.JUMP_MILLIS; // no backup is dated later
@@ -259,7 +268,7 @@ final class Instance implements Observer {
         } else if (host.wasTouched && reason.contains("Since it was put back")) {
             stop.complete(host::replaceDisk); // the operator chooses the history of the others
         } else if (host.wasTouched && reason.contains("ove data.dir aside")) {
-            stop.complete(this::refused);
+            stop.complete(() -> refused(reason));
         } else if (reason.contains("was removed from cluster")) {
             stop.complete(() -> {
                 if (!host.isMember() && world.canSpare(host)) {
@@ -274,7 +283,7 @@ final class Instance implements Observer {
     }
 
     /// The operator finds the intact disk, or else follows the manual.
-    private void refused() {
+    private void refused(String reason) {
         if (host.wrong instanceof WrongDisk.Damaged damaged) {
             world.timeline.reach(RareState.DAMAGE_REFUSED);
             Disk intact = damaged.intact();
@@ -284,7 +293,8 @@ final class Instance implements Observer {
                 return;
             }
         }
-        if (world.kind != World.Kind.AUTOPILOT) {
+        if (world.kind != World.Kind.AUTOPILOT
+                || reason.contains("If so, " + RepairAdvice.ONLY_COPY)) {
             host.replaceDisk();
         } else if (!(host.wrong instanceof WrongDisk.Copy)) {
             host.wrong = new WrongDisk.Predecessor(Long.MAX_VALUE);

@@ -86,7 +86,24 @@ public final class Probes {
         Host.current().hasOpened = true;
     }
 
+    /// Whether this start stands in for a machine that is reverted with its memory.
+    public static boolean keepsRun() {
+        Host host = Host.current();
+        boolean keeps = host.keepsRun;
+        host.keepsRun = false;
+        if (keeps) {
+            world().timeline.note("goes on with the run of its disk");
+            world().timeline.reach(RareState.MACHINE_REVERTED);
+        }
+        return keeps;
+    }
+
+    public static void isRefused(Object mark, String why) {
+        world().fork.refused(Host.current(), why);
+    }
+
     public static void setsAside() {
+        world().fork.givesUp(Host.current(), "sets its files aside");
         world().timeline.reach(RareState.DIRECTORY_SET_ASIDE);
         Host.current().beginAnew();
     }

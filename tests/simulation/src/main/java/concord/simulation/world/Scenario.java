@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The course of every seed: twenty seconds of clients, changes and faults, after which every
-/// member must serve again.
+/// member must serve again. Some seeds then end with a [Fork].
 final class Scenario {
 
     private static final long TICK_MILLIS = 100;
@@ -51,6 +51,9 @@ final class Scenario {
         awaitMajority();
         awaitService();
         world.era.clients.check();
+        if (world.dice.oneIn(3)) {
+            world.fork.run();
+        }
     }
 
     private void tick() {

@@ -38,9 +38,12 @@ public final class StoreProbes {
         return Host.current().world;
     }
 
-    /// Empty in the process of a tool.
+    /// Empty in the process of a tool, and after a [Fork], which the model cannot follow.
     private static Optional<Instance> instance() {
-        return Host.current().running().filter(it -> it.process.equals(Scheduler.get().process()));
+        return Host.current()
+                .running()
+                .filter(it ->
+                        !world().fork.hasBegun() && it.process.equals(Scheduler.get().process()));
     }
 
     /// Empty for a copy, such as that of a backup without a majority.

@@ -46,6 +46,7 @@ final class World {
     final Network network;
     final Nemesis nemesis;
     final WrongDisks wrongDisks;
+    final Fork fork;
     final long syncNanos;
     final Workload workload;
     final Proposals proposals;
@@ -91,6 +92,7 @@ final class World {
         this.era = new Era("first/", timeline, proposals);
         this.nemesis = new Nemesis(this, dice);
         this.wrongDisks = new WrongDisks(this);
+        this.fork = new Fork(this);
         int size = kind == Kind.SEATS ? 1 : dice.oneOf(1, 1, 2, 3, 3, 3, 3, 4, 5);
         configure(size);
         found(size);

@@ -209,11 +209,18 @@ final class WrongDisks {
         if (areAllWitnesses) {
             world.timeline.reach(RareState.COPY_RETURNED);
             mount(copy.host, copy.disk, new WrongDisk.Copy(committed(), copy.witnesses, false));
+            if (dice.oneIn(2)) {
+                copy.host.keepsRun = true;
+                // The leader would know the copy by its acknowledgements, without any witness.
+                world.open().filter(Instance::leads).forEach(it -> it.host.kill());
+                world.nemesis.disturbs(World.now());
+            }
             mayIsolate(copy.host);
         } else if (isCalm() && others(copy.host).anyMatch(it -> testifies(it, copy))) {
             world.timeline.reach(RareState.COPY_RETURNED_BESIDE_A_WITNESS);
             world.nemesis.rest(4_000);
             mount(copy.host, copy.disk, new WrongDisk.Copy(committed(), copy.witnesses, true));
+            copy.host.keepsRun = !copy.isOfSoleVoter && dice.oneIn(2);
             copy.host.hasMoved = true; // or a founder that began standalone would ask nobody
         }
     }
