@@ -270,7 +270,7 @@ record PeerRequestHandler(
 
     private void stopDiverged(long index) {
         // First, since the stop ends a server's process.
-        new RefusalMark(parts.directory.root()).setOrLog("");
+        new RefusalMark(parts.directory.root()).setOrLog(RefusalMark.DIVERGED);
         String reason =
                 "the state of this member differs from that of the majority at index "
                         + index

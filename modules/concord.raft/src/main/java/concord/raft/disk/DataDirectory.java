@@ -91,16 +91,16 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
     ///
     /// @throws ConcordException.OpenFailed if that is a refusal
     public Verdict.Open open(Verdict verdict, Observer observer) throws IOException {
-        switch (verdict) {
+        return switch (verdict) {
             case Verdict.Refuse refusal -> throw refusal.failure();
             case Verdict.Open open -> {
                 for (Repair repair : open.repairs()) {
                     requireLocked();
                     repair.apply(this, observer);
                 }
-                return open;
+                yield open;
             }
-        }
+        };
     }
 
     /// Makes durable all that a start has found, since the last process may not have synced it.

@@ -172,8 +172,7 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
     }
 
     private boolean hasPromised() {
-        return state.format().exists()
-                && state.identity().value().filter(it -> it.promises().index() >= 0).isPresent();
+        return state.format().exists() && state.committed() >= 0;
     }
 
     /// Whether a recovery has committed a group that is not yet in its place.

@@ -105,6 +105,11 @@ public record DirectoryState(
                 : Optional.of("its id differs from that in " + format.path());
     }
 
+    /// The last entry that the member knows to be committed, or -1.
+    public long committed() {
+        return identity.value().map(it -> it.promises().index()).orElse(-1L);
+    }
+
     /// What the member has promised in a cluster.
     Promises promises(ClusterId in) {
         return identity.value()

@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The file that keeps a data directory from being opened again. It holds the reason, or nothing if
-/// the member's state has differed from that of the majority. 0.3.0 obeys it too.
+/// The file that keeps a data directory from being opened again. It holds the reason. It is empty
+/// if that could not be written, or if 0.4.0 or earlier has found the member's state to differ.
 ///
 /// @param root the data directory
 public record RefusalMark(Path root) {
+
+    /// The reason for a member that a comparison of states has stopped.
+    public static final String DIVERGED = "its state differed from that of the majority";
 
     static final String FILE = "diverged";
 
@@ -35,9 +38,7 @@ public record RefusalMark(Path root) {
         if (!Files.exists(mark)) {
             Files.createFile(mark);
             Sync.force(root);
-            if (!why.isEmpty()) {
-                DataDirectory.writeDurably(mark, why);
-            }
+            DataDirectory.writeDurably(mark, why);
         }
     }
 
@@ -52,7 +53,9 @@ public record RefusalMark(Path root) {
         Path mark = root.resolve(FILE);
         String reason =
                 "this member was stopped because "
-                        + (why.isEmpty() ? "its state differed from that of the majority" : why);
+                        + (why.isEmpty()
+                                ? DIVERGED + ", or for a reason that it could not store"
+                                : why);
         return why.contains(RepairAdvice.ONLY_COPY)
                 ? new Verdict.Refuse(mark, reason, RepairAdvice.CHOOSE, false)
                 : new Verdict.Refuse(
@@ -60,6 +63,6 @@ public record RefusalMark(Path root) {
                         reason,
                         "It must not serve again. %s. Only if no other copy is left, delete %s to use this data anyway"
                                 .formatted(RepairAdvice.REBUILD, mark),
-                        true);
+                        !why.isEmpty());
     }
 }

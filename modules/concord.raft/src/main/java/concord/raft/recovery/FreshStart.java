@@ -18,7 +18,7 @@ import java.util.List;
 /// and so all data, the member sets its files aside and joins as a new one.
 ///
 /// A cluster of the same name that was recovered or formed anew may lack this member's writes, so
-/// only the cluster of its log counts.
+/// only the cluster of its log counts, and only once that has committed as much as this member.
 public final class FreshStart {
 
     /// Long enough for members that start together to elect a leader.
@@ -49,6 +49,7 @@ public final class FreshStart {
                         .awaitMajority(
                                 it ->
                                         it.name().equals(name)
+                                                && it.health().committed() >= state.committed()
                                                 && (own.isEmpty() || own.contains(it.cluster())),
                                 () -> {
                                     waiting.say(

@@ -83,6 +83,25 @@ class FreshStartTest {
         }
     }
 
+    @Test
+    void notForAClusterThatLacksItsCommits() throws IOException {
+        try (Fleet fleet = new Fleet(directory).set("cluster.bootstrap-expect", "1")) {
+            fleet.start("a").stop("a");
+            Path copy = Directories.copy(fleet.directory("a"), directory.resolve("copy"));
+            fleet.start("a");
+            for (int i = 0; i < 100; i++) {
+                fleet.get("a").store().put("key", Value.of(i));
+            }
+            fleet.stop("a");
+            Path later = Directories.copy(fleet.directory("a"), fleet.directory("b"));
+            Directories.putBack(copy, fleet.directory("a"));
+            fleet.start("a").set("cluster.open-timeout", "2s");
+            Files.delete(later.resolve("format"));
+            assertThrows(CompletionException.class, () -> fleet.start("b"));
+            assertFalse(Files.exists(later.resolve("aside")));
+        }
+    }
+
     private static void assertFails(Fleet fleet, String why) {
         String reason = assertThrows(CompletionException.class, () -> fleet.start("a")).toString();
         assertTrue(reason.contains(why), reason);

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class EveryFileTest {
     @BeforeEach
     void write() throws IOException {
         data = directory.resolve("data");
+        older = directory.resolve("older");
         member = new Durable(data, owner).with(RaftSettings.SNAPSHOT_LOG_BYTES, 1L << 20);
         try (Concord concord = member.open()) {
             concord.store().put("first", Value.of(1));
@@ -73,7 +75,7 @@ class EveryFileTest {
                 }
             }
             if (run == 0) {
-                older = Directories.copy(data, directory.resolve("older"));
+                Directories.copy(data, older);
             }
         }
         whole = Directories.copy(data, directory.resolve("whole"));
@@ -105,7 +107,7 @@ class EveryFileTest {
             each.apply(data, older);
         }
         List<String> refusals = new ArrayList<>();
-        Supplier<String> story = () -> strikes + ": " + refusals;
+        Supplier<@Nullable String> story = () -> strikes + ": " + refusals;
         do {
             try {
                 if (!refusals.isEmpty() && !follow(refusals.getLast())) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -188,8 +189,9 @@ class VerdictTest {
     @Test
     void noDamageLetsTheAutopilotSetTheOnlyCopyAside() throws IOException {
         write("0-9/1+", 9, 1);
-        List<Path> files = Directories.files(root);
+        List<Path> files = new ArrayList<>(Directories.files(root));
         new RefusalMark(root).set(RepairAdvice.ONLY_COPY);
+        files.add(Path.of(RefusalMark.FILE));
         for (Path file : files) {
             Files.write(root.resolve(file), new byte[0]);
             assertFalse(refusal(Purpose.AUTOPILOT).isDispensable(), file::toString);

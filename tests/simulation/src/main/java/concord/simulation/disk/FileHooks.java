@@ -1,7 +1,6 @@
 package concord.simulation.disk;
 
 import java.io.File;
-import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.AsynchronousFileChannel;
@@ -96,14 +95,6 @@ public final class FileHooks {
     public static FileChannel getChannel(RandomAccessFile file) {
         return ((DiskFile) file).channel;
     }
-
-    /// The program takes a descriptor only to sync it.
-    public static FileDescriptor getFD(RandomAccessFile file) throws IOException {
-        getChannel(file).force(true);
-        return new FileDescriptor();
-    }
-
-    public static void sync(FileDescriptor synced) {}
 
     public static AsynchronousFileChannel openForSync(Path path, OpenOption... options)
             throws IOException {

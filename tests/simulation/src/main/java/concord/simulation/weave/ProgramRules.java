@@ -108,8 +108,7 @@ final class ProgramRules {
         weaver.redirect("java/nio/file/FileStore", hooks, "supportsFileAttributeView");
         weaver.redirectTo("java/nio/file/FileStore.getUsableSpace", hooks + ".usableSpaceOf");
         weaver.redirectTo("java/nio/channels/AsynchronousFileChannel.open", hooks + ".openForSync");
-        weaver.redirect("java/io/RandomAccessFile", hooks, "getChannel", "getFD");
-        weaver.redirect("java/io/FileDescriptor", hooks, "sync");
+        weaver.redirect("java/io/RandomAccessFile", hooks, "getChannel");
         substitute("java/io/RandomAccessFile", "concord/simulation/disk/DiskFile");
     }
 
