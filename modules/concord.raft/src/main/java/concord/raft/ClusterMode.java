@@ -107,7 +107,7 @@ final class ClusterMode implements RaftMode {
     ClusterMode(Settings settings, EngineParts parts) throws IOException {
         this.parts = parts;
         this.settings = settings;
-        this.rounds = new ClusterRounds(parts::stir);
+        this.rounds = new ClusterRounds(parts::wakeMaintenance);
         DataDirectory directory = parts.directory;
         Optional<ClusterId> known = directory.cluster();
         NetworkSettings network = NetworkSettings.of(settings);
@@ -130,13 +130,13 @@ final class ClusterMode implements RaftMode {
         }
 
         Addresses addresses = new Addresses();
-        links.whenBroken(rounds::stir);
+        links.whenBroken(rounds::wake);
         links.tolerate(settings.get(ClusterSettings.ELECTION_TIMEOUT).multipliedBy(2));
         receiver =
                 new AppendReceiver(
-                        parts.identity::index, this::contradicted, links.loop(), parts::stir);
+                        parts.identity::index, this::contradicted, links.loop(), parts::wakeMaintenance);
         var snapshots = new SnapshotReceiver(directory.raft(), DiskReserve.of(settings));
-        calls = new RaftCalls(this::objection, receiver, snapshots, rounds::stir);
+        calls = new RaftCalls(this::objection, receiver, snapshots, rounds::wake);
         var port =
                 new PeerPort(
                         links,
@@ -161,7 +161,7 @@ final class ClusterMode implements RaftMode {
         witness =
                 new Witness(
                         context, parts.identity, followers, log::end, participant::precedesJoin);
-        health = new MemberHealth(context, followers, witness, parts.common, rounds::stir);
+        health = new MemberHealth(context, followers, witness, parts.common, rounds::wake);
         clock = new ClockSync(context, health, parts.clock);
         var newcomers = new Newcomers(context, parts.common, parts::heldBytes);
         var requests = new JoinRequests(context, health, newcomers);
@@ -362,7 +362,7 @@ final class ClusterMode implements RaftMode {
 
     @Override
     public void changed() {
-        rounds.stir();
+        rounds.wake();
         router.update();
     }
 

@@ -9,18 +9,18 @@ final class ClusterRounds {
 
     private static final long RESTING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Runnable stirMaintenance;
+    private final Runnable wakeMaintenance;
     private volatile boolean isAtRest;
     private long lastNanos;
 
-    ClusterRounds(Runnable stirMaintenance) {
-        this.stirMaintenance = stirMaintenance;
+    ClusterRounds(Runnable wakeMaintenance) {
+        this.wakeMaintenance = wakeMaintenance;
     }
 
     /// Says that something has happened to the cluster.
-    void stir() {
+    void wake() {
         isAtRest = false;
-        stirMaintenance.run();
+        wakeMaintenance.run();
     }
 
     /// Does a round if one is due. Called by one thread.
@@ -30,7 +30,7 @@ final class ClusterRounds {
         long now = System.nanoTime();
         if (!isAtRest || now - lastNanos >= RESTING_NANOS) {
             lastNanos = now;
-            isAtRest = true; // first, so that no stir is lost
+            isAtRest = true; // first, so that no wake-up is lost
             if (!round.getAsBoolean()) {
                 isAtRest = false;
             }

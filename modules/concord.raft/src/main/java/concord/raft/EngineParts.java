@@ -61,7 +61,7 @@ final class EngineParts {
     final ExecutorService readCompleter = Executors.newSingleThreadExecutor(daemon("concord-read"));
     private final MemoryBounds own;
     private final Supplier<RaftMode> mode;
-    private volatile Runnable stirred = () -> {};
+    private volatile Runnable maintenanceWaker = () -> {};
 
     EngineParts(
             Settings settings,
@@ -125,13 +125,13 @@ final class EngineParts {
         return mode.get();
     }
 
-    /// See [Maintenance#stir].
-    void stir() {
-        stirred.run();
+    /// See [Maintenance#wake].
+    void wakeMaintenance() {
+        maintenanceWaker.run();
     }
 
-    void whenStirred(Runnable action) {
-        stirred = action;
+    void setMaintenanceWaker(Runnable action) {
+        maintenanceWaker = action;
     }
 
     private MemoryBounds bounds() {

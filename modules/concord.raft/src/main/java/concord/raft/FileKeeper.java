@@ -50,7 +50,7 @@ final class FileKeeper {
     private void keep() {
         checkFiles();
         if (parts.files.isSuspicious()) {
-            parts.stir();
+            parts.wakeMaintenance();
         } else if (parts.failStop.isRunning()) {
             saveIdentity();
         }

@@ -67,7 +67,7 @@ final class LogEvents implements LogListener {
     @Override
     public void onAdvanced(long index) {
         parts.applied.advance(index);
-        parts.stir();
+        parts.wakeMaintenance();
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 
 /// The periodic work of the engine. As an executor, it runs a task between two rounds.
 ///
-/// A member at rest does a round once a second. [#stir] makes that ten, for as long as anything is
+/// A member at rest does a round once a second. [#wake] makes that ten, for as long as anything is
 /// unfinished.
 final class Maintenance implements Executor, AutoCloseable {
 
@@ -43,9 +43,9 @@ final class Maintenance implements Executor, AutoCloseable {
     }
 
     /// Says that work has arrived, or that the cluster has changed.
-    void stir() {
-        maintenance.stir();
-        watching.stir();
+    void wake() {
+        maintenance.wake();
+        watching.wake();
     }
 
     /// @return whether the member is at rest

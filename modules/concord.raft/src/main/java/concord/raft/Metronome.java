@@ -19,13 +19,13 @@ final class Metronome implements Executor, AutoCloseable {
     private final long sleepNanos;
     private final BooleanSupplier round;
     private final AtomicBoolean isAsleep = new AtomicBoolean();
-    private volatile boolean isStirred = true;
+    private volatile boolean isWoken = true;
 
     // Confined to the thread.
     private Future<?> next = CompletableFuture.completedFuture(null);
     private long endedNanos;
 
-    /// @param round returns whether the next round may wait for the sleep to end, or for a [#stir]
+    /// @param round returns whether the next round may wait for the sleep to end, or for a [#wake]
     Metronome(String name, Duration interval, Duration sleep, BooleanSupplier round) {
         this.thread = new ScheduledThreadPoolExecutor(1, EngineParts.daemon(name));
         this.intervalNanos = interval.toNanos();
@@ -39,8 +39,8 @@ final class Metronome implements Executor, AutoCloseable {
     }
 
     /// Says that something has happened. It costs little while the rounds are frequent.
-    void stir() {
-        isStirred = true;
+    void wake() {
+        isWoken = true;
         if (isAsleep.get() && isAsleep.compareAndSet(true, false)) {
             wakeUnlessClosed();
         }
@@ -64,14 +64,14 @@ final class Metronome implements Executor, AutoCloseable {
 
     private void runRound() {
         isAsleep.set(false);
-        boolean wasStirred = isStirred;
-        isStirred = false;
-        boolean sleeps = round.getAsBoolean() && !wasStirred;
+        boolean wasWoken = isWoken;
+        isWoken = false;
+        boolean sleeps = round.getAsBoolean() && !wasWoken;
         endedNanos = System.nanoTime();
         runAfter(sleeps ? sleepNanos : intervalNanos);
         isAsleep.set(sleeps);
-        if (isStirred) {
-            stir(); // during the round
+        if (isWoken) {
+            wake(); // during the round
         }
     }
 

@@ -197,7 +197,7 @@ record PeerRequestHandler(
 
     /// Blocks.
     private Reply receive(PeerCall call, Request request) {
-        rounds.stir();
+        rounds.wake();
         try {
             Message message =
                     MessageCodec.message(request.content())
@@ -326,7 +326,7 @@ record PeerRequestHandler(
                 LogEntry head = LogEntry.read(ByteBuffer.wrap(entry.content()));
                 parts.steps.forwarded(head.origin(), entry.traces());
             }
-            parts.stir();
+            parts.wakeMaintenance();
             try {
                 followers.awaits(entry.from(), context.raft().append(entry.content()));
             } catch (RefusedEntry e) {

@@ -88,7 +88,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
         this.heap = new HeapGuard(parts.committer.budget());
         this.files = new FileKeeper(parts);
         this.maintenance = new Maintenance(parts, heap, files);
-        parts.whenStirred(maintenance::stir);
+        parts.setMaintenanceWaker(maintenance::wake);
     }
 
     private RaftMode mode() {
@@ -162,7 +162,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
     @Override
     public void propose(Proposal proposal, long timeoutNanos) {
         parts.common.requireRead(proposal.format());
-        maintenance.stir();
+        maintenance.wake();
         parts.committer.propose(proposal, timeoutNanos);
     }
 

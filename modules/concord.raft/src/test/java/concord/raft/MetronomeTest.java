@@ -39,25 +39,25 @@ class MetronomeTest {
         assertFalse(rounds.tryAcquire(200, TimeUnit.MILLISECONDS));
     }
 
-    /// What has stirred it may begin only after the next round, so one more follows.
+    /// What has woken it may begin only after the next round, so one more follows.
     @Test
-    void itSleepsUntilItIsStirredAndThenGoesOnWhileThereIsWork() throws InterruptedException {
+    void itSleepsUntilItIsWokenAndThenGoesOnWhileThereIsWork() throws InterruptedException {
         try (Metronome metronome = start(Duration.ofMillis(1))) {
             assertRounds(2);
-            metronome.stir();
+            metronome.wake();
             assertRounds(2);
             busyRounds.set(5);
-            metronome.stir();
+            metronome.wake();
             assertRounds(6);
         }
     }
 
     /// The watchdog counts its rounds as time.
     @Test
-    void noStirShortensTheInterval() throws InterruptedException {
+    void noWakeUpShortensTheInterval() throws InterruptedException {
         try (Metronome metronome = start(Duration.ofHours(1))) {
             assertRounds(1);
-            metronome.stir();
+            metronome.wake();
             assertRounds(0);
             assertEquals(-1, busyRounds.get());
         }

@@ -75,7 +75,7 @@ public final class Main implements Callable<Integer> {
             names = "--in",
             paramLabel = "CLASS",
             split = ",",
-            description = "Try all mutants of these classes, such as ShortWay.")
+            description = "Try all mutants of these classes, such as FastPath.")
     private List<String> mutatedClasses = new ArrayList<>();
 
     @Option(names = "--sample", description = "The seed that orders the mutants. Default: 1.")

@@ -67,7 +67,7 @@ public final class MemberHealth {
     private final Followers followers;
     private final Witness witness;
     private final CommonCapabilities common;
-    private final Runnable stir;
+    private final Runnable wakeMaintenance;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, Misses> silent = new ConcurrentHashMap<>();
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
@@ -81,14 +81,14 @@ public final class MemberHealth {
     private long lastInquiry;
     private boolean everHadLeader;
 
-    /// @param stir asks for the next [#tick] soon
+    /// @param wakeMaintenance asks for the next [#tick] soon
     public MemberHealth(
             ClusterContext context,
             Followers followers,
             Witness witness,
             CommonCapabilities common,
-            Runnable stir) {
-        this.stir = stir;
+            Runnable wakeMaintenance) {
+        this.wakeMaintenance = wakeMaintenance;
         this.witness = witness;
         this.context = context;
         this.followers = followers;
@@ -139,7 +139,7 @@ public final class MemberHealth {
     /// Has a member probed soon, since another call to it has failed.
     void suspect(String id) {
         answers.remove(id);
-        stir.run();
+        wakeMaintenance.run();
     }
 
     /// Whether this member once had a leader and has now been without one long enough to
@@ -270,7 +270,7 @@ public final class MemberHealth {
 
     private void silent(Peer peer, String why) {
         silent.merge(peer.id(), new Misses(1, why), (known, first) -> known.longer());
-        stir.run();
+        wakeMaintenance.run();
     }
 
     private void heard(Peer peer) {

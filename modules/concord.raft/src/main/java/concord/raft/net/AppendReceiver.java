@@ -19,25 +19,25 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
-/// Takes in the leader's appends, on the [ShortWay] or through Ratis. It does not answer commit
+/// Takes in the leader's appends, on the [FastPath] or through Ratis. It does not answer commit
 /// notices, and acknowledges no entry that is not synced.
 public final class AppendReceiver {
 
     private final LongSupplier committed;
     private final LongConsumer contradicted;
     private final Executor loop;
-    private final Runnable stir;
+    private final Runnable wakeMaintenance;
     private volatile RaftServer.@Nullable Division division;
     private volatile long lastAppendNanos;
 
     /// @param committed the last entry that this member has ever known to be committed
     /// @param contradicted gets the index of such an entry that the leader lacks
     /// @param loop the network thread
-    /// @param stir called when entries are written
+    /// @param wakeMaintenance called when entries are written
     public AppendReceiver(
-            LongSupplier committed, LongConsumer contradicted, Executor loop, Runnable stir) {
+            LongSupplier committed, LongConsumer contradicted, Executor loop, Runnable wakeMaintenance) {
         this.loop = loop;
-        this.stir = stir;
+        this.wakeMaintenance = wakeMaintenance;
         this.committed = committed;
         this.contradicted = contradicted;
     }
@@ -69,10 +69,10 @@ public final class AppendReceiver {
             this.leader = leader;
         }
 
-        /// In an election, the member's monitor is held while a vote is synced.
+        /// Runs on the network thread, so it declines during an election, when the server's lock may be held across an fsync.
         @Override
         public boolean receiveQuickly(byte[] message) throws IOException {
-            return isFollowing() && takesShortWay(Append.read(message));
+            return isFollowing() && takesFastPath(Append.read(message));
         }
 
         @Override
@@ -81,19 +81,19 @@ public final class AppendReceiver {
                 division = ratis.getDivision(opening.group());
             }
             Append append = Append.read(message);
-            if (!takesShortWay(append)) {
+            if (!takesFastPath(append)) {
                 passToRatis(append);
             }
         }
 
-        private boolean takesShortWay(Append append) {
-            CompletableFuture<Long> written = ShortWay.take(member(), sender, append);
+        private boolean takesFastPath(Append append) {
+            CompletableFuture<Long> written = FastPath.take(member(), sender, append);
             if (written == null) {
                 return false;
             }
             lastAppendNanos = System.nanoTime();
             if (!append.entries().isEmpty()) {
-                stir.run();
+                wakeMaintenance.run();
             }
             commit(append);
             var unused = written.whenComplete((index, failure) -> acknowledge(append, failure));
@@ -120,7 +120,8 @@ public final class AppendReceiver {
                             known),
                     null);
             if (match >= 0 && known < append.commit()) {
-                loop.execute(() -> commit(append)); // as far as it could not be before the sync
+                // The commit index was capped at the synced index, so it can advance now.
+loop.execute(() -> commit(append));
             }
         }
 

@@ -36,22 +36,22 @@ public final class RaftCalls {
     private final BiFunction<PeerCall, RaftOpening, Optional<String>> objection;
     private final AppendReceiver appends;
     private final SnapshotReceiver snapshots;
-    private final Runnable stir;
+    private final Runnable wakeMaintenance;
     private final ReentrantLock lock = new ReentrantLock();
     private final AtomicLong begun = new AtomicLong();
     private volatile @Nullable RaftServer server;
 
     /// @param objection gives the reason to refuse a stream, if there is one
-    /// @param stir called when a request may have to wait for the disk
+    /// @param wakeMaintenance called when a request may have to wait for the disk
     public RaftCalls(
             BiFunction<PeerCall, RaftOpening, Optional<String>> objection,
             AppendReceiver appends,
             SnapshotReceiver snapshots,
-            Runnable stir) {
+            Runnable wakeMaintenance) {
         this.objection = objection;
         this.appends = appends;
         this.snapshots = snapshots;
-        this.stir = stir;
+        this.wakeMaintenance = wakeMaintenance;
     }
 
     void serve(RaftServer ratis) {
@@ -133,7 +133,7 @@ public final class RaftCalls {
         @Override
         public void receive(byte[] message) throws IOException {
             Optional<String> why = isAdmitted ? Optional.empty() : objection.apply(stream, opening);
-            stir.run();
+            wakeMaintenance.run();
             if (why.isPresent()) {
                 throw new IOException(why.get());
             }

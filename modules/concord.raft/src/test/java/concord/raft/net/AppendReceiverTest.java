@@ -41,7 +41,7 @@ class AppendReceiverTest {
                         name ->
                                 switch (name) {
                                     case "getFlushIndex" -> 5L;
-                                    case "getLastEntryTermIndex" -> null; // so never the short way
+                                    case "getLastEntryTermIndex" -> null; // so never the fast path
                                     default -> inLog;
                                 });
         DivisionInfo info = StandIn.of(DivisionInfo.class, _ -> 2L);

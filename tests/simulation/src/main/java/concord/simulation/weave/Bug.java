@@ -211,10 +211,10 @@ public enum Bug {
                                                     ConstantDescs.MTD_void));
             case DEPOSED_APPENDS -> pass(weaver, SERVER + "DirectLog.takesEntries");
             case LATE_APPEND -> pass(weaver, RAFT + "net/Appender.isInTerm");
-            case OLD_LEADER -> pass(weaver, RAFT + "net/ShortWay.follows");
-            case FOREIGN_LOG -> pass(weaver, RAFT + "net/ShortWay.isOfLeader");
-            case BLIND_APPEND -> pass(weaver, RAFT + "net/ShortWay.continues");
-            case SHORT_CONFIGURATION -> pass(weaver, RAFT + "net/ShortWay.hasOnlyData");
+            case OLD_LEADER -> pass(weaver, RAFT + "net/FastPath.follows");
+            case FOREIGN_LOG -> pass(weaver, RAFT + "net/FastPath.isOfLeader");
+            case BLIND_APPEND -> pass(weaver, RAFT + "net/FastPath.continues");
+            case SHORT_CONFIGURATION -> pass(weaver, RAFT + "net/FastPath.hasOnlyData");
             case EARLY_ACKNOWLEDGEMENT -> pass(weaver, RAFT + "net/AppendReceiver.isSynced");
             case MINORITY_COMMIT ->
                     weaver.returns(SERVER + "CommitHooks.majorityOf", CodeBuilder::iconst_1);

@@ -179,7 +179,7 @@ final class ProgramRules {
         weaver.before(RAFT + "apply/LogClock.lead", hooks + "setsLogTime");
         weaver.after(
                 RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
-        weaver.afterWithResult(RAFT + "net/ShortWay.take", hooks + "choosesWay");
+        weaver.afterWithResult(RAFT + "net/FastPath.take", hooks + "choosesPath");
         weaver.before(RAFT + "wire/AppendReply.encoded", hooks + "acknowledges");
         weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
         weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");

@@ -52,7 +52,7 @@ final class Instance implements Observer {
     /// The term of the last append with entries, and its way.
     long appendedTerm;
 
-    boolean tookShortWay;
+    boolean tookFastPath;
 
     /// The last entry of any kind that it has applied.
     long appliedIndex = -1;
@@ -267,7 +267,7 @@ final class Instance implements Observer {
             world.timeline.reach(RareState.STOPPED_WITHOUT_FILES);
         } else if (host.wasTouched && reason.contains("Since it was put back")) {
             stop.complete(host::replaceDisk); // the operator chooses the history of the others
-        } else if (host.wasTouched && reason.contains("ove data.dir aside")) {
+        } else if (host.wasTouched && (reason.contains("ove data.dir aside") || reason.contains("To keep all data"))) {
             stop.complete(() -> refused(reason));
         } else if (reason.contains("was removed from cluster")) {
             stop.complete(() -> {

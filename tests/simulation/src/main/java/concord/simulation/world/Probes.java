@@ -185,26 +185,26 @@ public final class Probes {
     }
 
     /// Counts the changes of way between two appends with entries.
-    public static void choosesWay(
-            @Nullable CompletableFuture<?> shortWay,
+    public static void choosesPath(
+            @Nullable CompletableFuture<?> fastPath,
             RaftServer.Division server,
             Object leader,
             Append append) {
         Instance run = Host.current().running().orElseThrow();
         if (append.entries().isEmpty()) {
             return;
-        } else if (shortWay != null) {
+        } else if (fastPath != null) {
             appended();
         }
-        boolean isShort = shortWay != null;
-        if (run.appendedTerm == append.term() && run.tookShortWay != isShort) {
+        boolean isFast = fastPath != null;
+        if (run.appendedTerm == append.term() && run.tookFastPath != isFast) {
             world().timeline
-                    .reach(isShort ? RareState.SHORT_WAY_ENTERED : RareState.SHORT_WAY_LEFT);
-        } else if (run.tookShortWay && append.term() < server.getInfo().getCurrentTerm()) {
-            world().timeline.reach(RareState.SHORT_WAY_BARRED_TO_OLD_LEADER);
+                    .reach(isFast ? RareState.FAST_PATH_ENTERED : RareState.FAST_PATH_LEFT);
+        } else if (run.tookFastPath && append.term() < server.getInfo().getCurrentTerm()) {
+            world().timeline.reach(RareState.FAST_PATH_BARRED_TO_OLD_LEADER);
         }
         run.appendedTerm = append.term();
-        run.tookShortWay = isShort;
+        run.tookFastPath = isFast;
     }
 
     /// An entry that a later leader or a snapshot may have replaced is not looked for.

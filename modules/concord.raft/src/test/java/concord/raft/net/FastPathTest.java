@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A real follower of `b` in term 2, whose log ends at index 1 with an entry of that term.
-class ShortWayTest {
+class FastPathTest {
 
     private static final LogEntryProto FIRST = ScriptedFollower.entry(1, 0, "a", "b", "c");
     private static final LogEntryProto LAST = data(2, 1);
@@ -48,7 +48,7 @@ class ShortWayTest {
             String leader, long term, LogEntryProto previous, LogEntryProto... entries)
             throws IOException {
         var append = new Append(term, 0, false, -1, TermIndex.valueOf(previous), List.of(entries));
-        return ShortWay.take(follower.division(), RaftPeerId.valueOf(leader), append);
+        return FastPath.take(follower.division(), RaftPeerId.valueOf(leader), append);
     }
 
     private void assertLeftToRatis(@Nullable CompletableFuture<Long> taken) throws IOException {

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// Puts an append straight into a follower's log, if there is nothing to decide (ADR 34): it
 /// changes no term, leader or configuration, and replaces no entry. This is the one place that
 /// chooses, and Ratis gets all other appends.
-final class ShortWay {
+final class FastPath {
 
     private static final CompletableFuture<Long> NOTHING_TO_SYNC =
             CompletableFuture.completedFuture(-1L);
 
-    private ShortWay() {}
+    private FastPath() {}
 
     /// The caller keeps other requests out meanwhile.
     ///
