@@ -1,13 +1,10 @@
 package concord.raft.net;
 
 import concord.core.log.QueuedLogger;
-import concord.raft.peer.Connection;
 import concord.raft.peer.Endpoint;
-import concord.raft.peer.Links;
 import concord.raft.wire.Append;
 import concord.raft.wire.AppendReply;
 import concord.raft.wire.NetworkLoop;
-import concord.raft.wire.PeerCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -16,8 +13,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -33,30 +28,19 @@ import org.jspecify.annotations.Nullable;
 /// All of it runs on the [NetworkLoop], where the replies arrive. The thread that Ratis gives each
 /// appender only does what may block: it reads old entries from disk, and sends snapshots.
 ///
-/// Entries and commit notices use the bulk connection, and heartbeats the other one, so a large
-/// entry on a slow link causes no election. [DueEntries] and [CommitNotices] decide when each is
-/// due.
-///
-/// A learner gets only committed entries, and so needs no notices. Unless its callers wait, it gets
-/// them at most every 20 ms, which bounds the leader's work for many learners.
+/// This class decides what is sent, and what a reply means. The [Pacer] decides when, and
+/// [AppendStreams] carries it.
 final class Appender extends LogAppenderBase {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    private static final long LEARNER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    /// Longer than the members of a cluster need to stop one after another.
-    private static final long WARN_AFTER_MILLIS = 5_000;
-
     private final FrameTransport.Parts parts;
-    private final Links links;
     private final NetworkLoop loop;
     private final SnapshotSender snapshots;
 
     private final BlockingQueue<Runnable> slowWork = new LinkedBlockingQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
-    private final AtomicLong awaited = new AtomicLong(-1);
-    private volatile boolean isAnswering;
+    
     private volatile boolean isActive;
     private volatile boolean hasEnded;
 
@@ -70,11 +54,8 @@ final class Appender extends LogAppenderBase {
 
     // Confined to the loop.
     private final InFlightAppends inFlight = new InFlightAppends();
-    private final CommitNotices notices = new CommitNotices(System.nanoTime());
-    private final DueEntries due = new DueEntries(System.nanoTime());
-    private @Nullable Endpoint address;
-    private Connection.@Nullable Stream entries;
-    private Connection.@Nullable Stream heartbeats;
+    private final Pacer pacer;
+    private final AppendStreams streams;
     private long callId;
 
     /// The last request that told the follower to stay passive.
@@ -87,13 +68,7 @@ final class Appender extends LogAppenderBase {
     private boolean isProbing;
 
     private boolean isCatchingUp;
-    private boolean hasWarned;
-
-    /// When entries were last sent.
-    private long sentNanos = System.nanoTime();
-
     private boolean votes = true;
-    private boolean isAdvanceScheduled;
 
     Appender(
             RaftServer.Division server,
@@ -102,10 +77,10 @@ final class Appender extends LogAppenderBase {
             FrameTransport.Parts parts) {
         super(server, state, follower);
         this.parts = parts;
-        this.links = parts.links();
-        this.loop = links.loop();
-        this.snapshots = new SnapshotSender(this, links);
-
+        this.loop = parts.links().loop();
+        this.snapshots = new SnapshotSender(this, parts.links());
+        this.pacer = new Pacer(loop, parts.followers(), this::advance);
+        this.streams = new AppendStreams(parts, getFollowerId(), this::replied, this::resend);
         this.begunAt = server.getRaftLog().getNextIndex();
         this.term = server.getInfo().getCurrentTerm();
     }
@@ -114,7 +89,7 @@ final class Appender extends LogAppenderBase {
     @Override
     public void run() {
         try {
-            loop.repeat(this::keepTime, 0);
+            loop.repeat(this::tick, 0);
             loop.execute(this::woken);
             while (isRunning()) {
                 try {
@@ -125,7 +100,7 @@ final class Appender extends LogAppenderBase {
             }
         } finally {
             hasEnded = true;
-            loop.execute(this::disconnect);
+            loop.execute(streams::close);
         }
     }
 
@@ -152,8 +127,8 @@ final class Appender extends LogAppenderBase {
     }
 
     /// Records that callers on the follower wait until it knows that this index is committed.
-    void isAwaited(long index) {
-        if (awaited.getAndAccumulate(index, Math::max) < index
+    void markAwaited(long index) {
+        if (pacer.await(index)
                 && index <= getRaftLog().getLastCommittedIndex()) {
             notifyLogAppender();
         }
@@ -161,7 +136,7 @@ final class Appender extends LogAppenderBase {
 
     /// Whether the follower has replied within this time, on a stream that is still open.
     boolean isHeard(Duration timeout) {
-        return isAnswering
+        return streams.isAnswering()
                 && getFollower().getLastRpcResponseTime().elapsedTimeMs() < timeout.toMillis();
     }
 
@@ -185,30 +160,16 @@ final class Appender extends LogAppenderBase {
                 advanceLearner();
                 return;
             }
-            boolean isUrgent = notices.isUrgent(awaited.get());
+            boolean isUrgent = pacer.isUrgent();
             if (isUrgent) {
                 sendNotice();
             }
-            release(isUrgent);
-            if (getFollower().getNextIndex() <= due.last()) {
-                sendEntries(due.last());
-            }
-            if (!isUrgent && !notices.isTold(known())) {
-                noticeSoon();
+            sendEntries(pacer.lastDue(OpenSegment.end(getRaftLog()), isUrgent));
+            if (!isUrgent && pacer.isNoticeDue(known())) {
+                sendNotice();
             }
         } catch (IOException | RuntimeException e) {
             resend(e); // Ratis also throws when this member has just lost leadership
-        }
-    }
-
-    private void release(boolean isUrgent) {
-        long end = OpenSegment.end(getRaftLog());
-        if (end > due.last()) {
-            boolean isNeeded = isUrgent || !parts.followers().isAwaitedByMajority(end);
-            long left = due.offer(end, isNeeded, System.nanoTime());
-            if (left > 0) {
-                advanceAfter(left);
-            }
         }
     }
 
@@ -219,7 +180,7 @@ final class Appender extends LogAppenderBase {
 
     /// Whether the follower keeps up, and its callers wait for this entry. Called on the loop.
     boolean awaits(long index) {
-        return awaited.get() >= index && !isProbing && !isCatchingUp;
+        return pacer.isAwaited(index) && !isProbing && !isCatchingUp;
     }
 
     private boolean isLearner() {
@@ -229,11 +190,8 @@ final class Appender extends LogAppenderBase {
     private void advanceLearner() throws IOException {
         long next = getFollower().getNextIndex();
         long committed = getRaftLog().getLastCommittedIndex();
-        long left = LEARNER_NANOS - (System.nanoTime() - sentNanos);
-        if (left <= 0 || next <= awaited.get()) {
+        if (next <= committed && pacer.isDueAtLearner(next)) {
             sendEntries(committed);
-        } else if (next <= committed) {
-            advanceAfter(left);
         }
     }
 
@@ -245,7 +203,7 @@ final class Appender extends LogAppenderBase {
             }
             TermIndex previous = before(next);
             if (previous == null || !OpenSegment.has(getRaftLog(), next)) {
-                Endpoint to = address();
+                Endpoint to = streams.address();
                 slowWork.add(() -> catchUp(next, last, to));
                 isCatchingUp = true;
             } else {
@@ -304,10 +262,10 @@ final class Appender extends LogAppenderBase {
 
     private void send(Excerpt excerpt) {
         Append request = request(excerpt.entries(), excerpt.previous(), callId++);
-        entries().send(request.encoded());
-        sentNanos = System.nanoTime();
-        notices.entriesSent(request.commit(), sentNanos);
-        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), sentNanos);
+        streams.sendEntries(request);
+        long now = System.nanoTime();
+        pacer.entriesSent(request.commit(), now);
+        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), now);
         getFollower().increaseNextIndex(excerpt.last() + 1);
     }
 
@@ -346,44 +304,23 @@ final class Appender extends LogAppenderBase {
 
     private void sendNotice() {
         long index = known();
-        TermIndex previous = notices.notice(index) ? before(index + 1) : null;
+        TermIndex previous = pacer.notices().notice(index) ? before(index + 1) : null;
         if (previous != null) {
-            entries().send(request(List.of(), previous, Append.NOTICE).encoded());
-        }
-    }
-
-    private void noticeSoon() {
-        long left = notices.delayNanos(System.nanoTime());
-        if (left == 0) {
-            sendNotice();
-        } else {
-            advanceAfter(left);
-        }
-    }
-
-    private void advanceAfter(long nanos) {
-        if (!isAdvanceScheduled) {
-            loop.schedule(
-                    () -> {
-                        isAdvanceScheduled = false;
-                        advance();
-                    },
-                    nanos);
-            isAdvanceScheduled = true;
+            streams.sendEntries(request(List.of(), previous, Append.NOTICE));
         }
     }
 
     /// Sends heartbeats and resends what is lost.
     ///
     /// @return the nanoseconds until it is due again, or -1 once this appender has stopped
-    private long keepTime() {
+    private long tick() {
         if (!isRunning()) {
             return -1;
         }
         isWoken.set(false); // a lack of heap may have kept the task out of the queue
         try {
             checkEntries();
-            reportSilence();
+            streams.reportSilence(getFollower().getLastRpcResponseTime().elapsedTimeMs());
             if (getHeartbeatWaitTimeMs() <= 0) {
                 sendHeartbeat();
             }
@@ -394,27 +331,11 @@ final class Appender extends LogAppenderBase {
     }
 
     private void checkEntries() {
-        Endpoint to = address();
-        if (!parts.addresses().of(getFollowerId().toString()).orElse(to).equals(to)) {
-            disconnect();
+if (streams.hasMoved()) {
+streams.close();
             resend("it has moved");
-        } else if (inFlight.isOverdue(System.nanoTime(), links.bulk(to).isCarrying())) {
+        } else if (inFlight.isOverdue(System.nanoTime(), streams.isCarrying())) {
             resend("entries were not acknowledged");
-        }
-    }
-
-    private void reportSilence() {
-        boolean isSilent =
-                getFollower().getLastRpcResponseTime().elapsedTimeMs() > WARN_AFTER_MILLIS;
-        if (isSilent != hasWarned) {
-            hasWarned = isSilent;
-            LOG.log(
-                    isSilent ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
-                    isSilent
-                            ? "Member {0} at {1} does not answer the leader: check that it runs and is reachable."
-                            : "Member {0} at {1} answers the leader again.",
-                    getFollowerId(),
-                    address);
         }
     }
 
@@ -426,17 +347,7 @@ final class Appender extends LogAppenderBase {
                 inFlight.isEmpty() && !isCatchingUp
                         ? getPrevious(getFollower().getNextIndex())
                         : null;
-        Append request = request(List.of(), previous, callId++);
-        if (heartbeats == null) {
-            heartbeats = open(links.control(address()), this::heartbeatsEnded);
-        }
-        heartbeats.send(request.encoded());
-    }
-
-    private void heartbeatsEnded(Throwable why) {
-        LOG.log(System.Logger.Level.DEBUG, "A heartbeat to {0} failed: {1}", getFollowerId(), why);
-        heartbeats = null;
-        isAnswering = false;
+        streams.sendHeartbeat(request(List.of(), previous, callId++));
     }
 
     private void replied(byte[] message) {
@@ -457,7 +368,6 @@ final class Appender extends LogAppenderBase {
         if (counts) {
             follower.updateLastRpcResponseTime();
         }
-        isAnswering = true;
         isProbing = false;
         isActive |= reply.call() > lastPassiveCall;
         switch (reply.result()) {
@@ -469,7 +379,7 @@ final class Appender extends LogAppenderBase {
                 // Its commit index stands in for an acknowledgement that was lost.
                 long match = Math.max(reply.match(), reply.commit());
                 if (counts && follower.updateMatchIndex(match) && !isLearner()) {
-                    notices.entriesAcknowledged(System.nanoTime());
+                    pacer.notices().entriesAcknowledged(System.nanoTime());
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
                 if (!isActive && match >= begunAt) {
@@ -505,45 +415,10 @@ final class Appender extends LogAppenderBase {
     /// Gives up on what is in flight, and sends it again once the follower answers a heartbeat.
     private void resend(Object why) {
         LOG.log(System.Logger.Level.DEBUG, "Replication to {0} paused: {1}", getFollowerId(), why);
-        closeEntries();
+        streams.closeEntries();
         rewind(inFlight.clear().orElse(getFollower().getNextIndex()));
         isProbing = true;
-        notices.lost();
-    }
-
-    private Connection.Stream entries() {
-        if (entries == null) {
-            entries = open(links.bulk(address()), this::resend);
-        }
-        return entries;
-    }
-
-    private Connection.Stream open(Connection connection, Consumer<Throwable> ended) {
-        return connection.open(
-                PeerCall.APPEND, parts.opening(getFollowerId()), this::replied, ended);
-    }
-
-    private Endpoint address() {
-        if (address == null) {
-            address = parts.addresses().require(getFollowerId().toString());
-        }
-        return address;
-    }
-
-    private void closeEntries() {
-        if (entries != null) {
-            entries.close();
-            entries = null;
-        }
-    }
-
-    private void disconnect() {
-        closeEntries();
-        if (heartbeats != null) {
-            heartbeats.close();
-            heartbeats = null;
-        }
-        address = null;
+        pacer.notices().lost();
     }
 
     /// Only Ratis' read index uses call ids, and Concord has its own.

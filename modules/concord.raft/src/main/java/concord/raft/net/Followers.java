@@ -21,7 +21,7 @@ public final class Followers {
     public void awaits(String id, long index) {
         Appender appender = appenders.get(id);
         if (appender != null) {
-            appender.isAwaited(index);
+            appender.markAwaited(index);
         }
     }
 

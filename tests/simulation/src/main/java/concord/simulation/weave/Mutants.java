@@ -41,7 +41,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                             "Backlog Batch GroupCommitter InFlightBatches Router"),
                     Map.entry(
                             RAFT + "net/",
-                            "Appender AppendReceiver CommitNotices DueEntries Followers InFlightAppends RaftCalls FastPath"),
+                            "Appender AppendReceiver AppendStreams CommitNotices DueEntries FastPath Followers InFlightAppends Pacer RaftCalls"),
                     Map.entry(RAFT + "server/", "LeaderLog"),
                     Map.entry(
                             RAFT + "read/", "AppliedIndex ReadBarrier RequestCoalescer TermCheck"),
