@@ -4,22 +4,18 @@ import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.log.QueuedLogger;
-import concord.raft.bootstrap.Bootstrap;
+import concord.raft.Lifecycle.Phase;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.config.OpenCluster;
-import concord.raft.discovery.Discovery;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.LogEnd;
 import concord.raft.disk.StoredMembership;
-import concord.raft.members.ClockSync;
 import concord.raft.members.ClusterContext;
 import concord.raft.members.StartInquiry;
 import concord.raft.message.ClusterId;
 import concord.raft.message.ClusterProposal;
 import concord.raft.peer.Peer;
 import concord.raft.peer.Timing;
-import concord.raft.read.ReadBarrier;
-import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,69 +46,66 @@ final class ClusterStart {
     /// A join that takes longer is reported.
     private static final Duration QUIET = Duration.ofSeconds(1);
 
-    private final EngineParts parts;
+    private final ClusterParts parts;
+    private final EngineParts engine;
+    private final Lifecycle life;
     private final DataDirectory directory;
-    private final ClusterStatus status;
     private final ClusterContext context;
     private final Peer self;
-    private final ReadBarrier barrier;
-    private final ClockSync clock;
     private final Waiting waiting;
     private final StartInquiry inquiry;
-    private CompletableFuture<?> shown = CompletableFuture.completedFuture(null);
-    private volatile boolean hasEntered;
-    private volatile boolean canServe;
-    private @Nullable CompletableFuture<Void> caughtUp;
-    private boolean hasEnded;
 
-    ClusterStart(ClusterStatus status, ReadBarrier barrier, ClockSync clock) {
-        this.parts = status.parts();
-        this.directory = parts.directory;
-        this.status = status;
-        this.context = status.context();
+    private CompletableFuture<?> shown = CompletableFuture.completedFuture(null);
+
+    /// The opening thread uses it until [Phase#CATCHING_UP], and the maintenance from then on.
+    private @Nullable CompletableFuture<Void> caughtUp;
+
+    ClusterStart(ClusterParts parts) {
+        this.parts = parts;
+        this.engine = parts.engine;
+        this.life = parts.life;
+        this.directory = engine.directory;
+        this.context = parts.context;
         this.self = context.self();
-        this.barrier = barrier;
-        this.clock = clock;
-        this.inquiry = new StartInquiry(context, status.witness());
-        this.waiting = new Waiting(parts.settings.get(ClusterSettings.OPEN_TIMEOUT));
+        this.inquiry = new StartInquiry(context, parts.witness);
+        this.waiting = new Waiting(engine.settings.get(ClusterSettings.OPEN_TIMEOUT));
     }
 
     /// Starts Ratis, and blocks until this member has formed, joined or resumed a cluster.
     ///
     /// @param applied gets the stored configuration
     void enter(
-            Discovery discovery,
-            Bootstrap bootstrap,
-            RestoreBootstrap restore,
+            
             LogEnd end,
             Optional<RaftConfiguration> newest,
             Consumer<RaftConfiguration> applied)
             throws IOException {
         Optional<ClusterId> known = directory.cluster();
         ClusterId cluster;
-        parts.identity.beginRun(end.index());
+        engine.identity.beginRun(end.index());
         if (known.isPresent()) {
-            resume(known.get(), discovery, end, newest, applied);
-            cluster = restore.await(known.get(), discovery, waiting);
+            resume(known.get(), end, newest, applied);
+            life.advance(Phase.FINDING_CLUSTER);
+            cluster = parts.restore.await(known.get(), parts.discovery, waiting);
         } else {
             context.raft().start();
-            cluster = form(bootstrap, discovery);
+            life.advance(Phase.FINDING_CLUSTER);
+            cluster = form();
         }
         assert directory.cluster().equals(Optional.of(cluster))
                 : "a member votes only in a cluster whose id it has on disk (dissertation, §3.8)";
         context.raft()
                 .join(
                         cluster,
-                        bootstrap.participant().founders(cluster.toString()),
-                        parts.observer::logSynced);
-        hasEntered = true;
+                        parts.participant.founders(cluster.toString()),
+                        engine.observer::logSynced);
+        life.advance(Phase.AWAITING_LEADER);
         context.identify(cluster);
         shown = inquiry.showRun();
     }
 
     private void resume(
             ClusterId known,
-            Discovery discovery,
             LogEnd end,
             Optional<RaftConfiguration> newest,
             Consumer<RaftConfiguration> applied)
@@ -120,36 +113,40 @@ final class ClusterStart {
         Optional<RaftConfiguration> stored = StoredMembership.members(directory.group(known));
         stored.ifPresent(applied);
         context.identify(known);
-        if (stored.isPresent()) {
-            inquiry.ask(stored.get(), discovery);
-            inquiry.checkSoleVoter(stored.get(), newest.orElse(stored.get()), end.index());
-            Optional<ConcordException.OpenFailed> refusal = status.witness().refusal(directory);
-            if (refusal.isPresent()) {
-                throw refusal.get();
-            }
-        }
+        stored.ifPresent(it -> inquire(it, newest.orElse(it), end));
+        life.advance(Phase.LOADING);
         context.raft().start();
     }
 
-    private ClusterId form(Bootstrap bootstrap, Discovery discovery) throws IOException {
-        ClusterProposal outcome = bootstrap.await(discovery, waiting);
+    private void inquire(RaftConfiguration stored, RaftConfiguration newest, LogEnd end) {
+        life.advance(Phase.INQUIRING);
+        inquiry.ask(stored, parts.discovery);
+        inquiry.checkSoleVoter(stored, newest, end.index());
+        Optional<ConcordException.OpenFailed> refusal = parts.witness.refusal(directory);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    private ClusterId form() throws IOException {
+        ClusterProposal outcome = parts.bootstrap.await(parts.discovery, waiting);
         if (outcome.isAdded()) {
             LOG.log(
                     System.Logger.Level.INFO,
-                    parts.hasAutopilot
+                    engine.hasAutopilot
                             ? "Found cluster {0} through {1}."
                             : "Added to cluster {0} by {1}.",
                     context.name(),
                     outcome.coordinator());
         }
-        if (bootstrap.participant().joinsOpenCluster()) {
-            new OpenCluster(parts.settings, directory).join(context.links());
+        if (parts.participant.joinsOpenCluster()) {
+            new OpenCluster(engine.settings, directory).join(context.links());
         }
         ClusterId joined = ClusterId.parse(outcome.cluster());
         directory.join(joined);
         directory.createGroup(joined, outcome.members());
         for (Peer founder : outcome.members()) {
-            bootstrap.reportedBy(founder).ifPresent(it -> parts.common.heard(founder.id(), it));
+            parts.bootstrap.reportedBy(founder).ifPresent(it -> engine.common.heard(founder.id(), it));
         }
         LOG.log(
                 System.Logger.Level.INFO,
@@ -160,22 +157,18 @@ final class ClusterStart {
         return joined;
     }
 
-    boolean hasEntered() {
-        return hasEntered;
-    }
-
     /// @param isJoining whether the autopilot has yet to admit this member. Only
     ///   `cluster.open-timeout` limits that wait.
     void awaitReady(boolean isJoining) {
         long begun = System.nanoTime();
         Duration limit = LEADER_LIMIT;
-        while (parts.failStop.isRunning()) {
+        while (engine.failStop.isRunning()) {
             if (isServed()) {
-                status.health().learnCapabilities();
+                parts.health.learnCapabilities();
                 break;
             }
             long waited = System.nanoTime() - begun;
-            Optional<String> refusal = status.announcer().refusal();
+            Optional<String> refusal = parts.status.announcer().refusal();
             if (refusal.isPresent()) {
                 limit = REFUSAL_LIMIT;
             }
@@ -187,7 +180,7 @@ final class ClusterStart {
                         "Waiting to join cluster "
                                 + context.name()
                                 + ": "
-                                + status.requester().refusal().orElseGet(this::progress));
+                                + parts.status.requester().refusal().orElseGet(this::progress));
                 waiting.requireTime();
             }
         }
@@ -200,12 +193,12 @@ final class ClusterStart {
         try {
             catchUp().get(50, TimeUnit.MILLISECONDS);
             // This member may be elected at any moment, and then needs the log time.
-            status.otherLeader().map(clock::askClock).ifPresent(CompletableFuture::join);
-            if (status.announcer().isKnown() && context.isMember()) {
+            parts.status.otherLeader().map(parts.clock::askClock).ifPresent(CompletableFuture::join);
+            if (parts.status.announcer().isKnown() && context.isMember()) {
                 if (!awaitsVote()) {
                     return true;
                 }
-                canServe = true;
+                life.advance(Phase.AWAITING_VOTE);
             }
             Thread.sleep(Timing.POLL);
         } catch (InterruptedException e) {
@@ -245,26 +238,24 @@ final class ClusterStart {
     }
 
     /// Records that the member has opened, with or without a leader.
-    private synchronized void end() {
-        hasEnded = true;
-        tick();
+    private void end() {
+        life.advance(life.canServe() || isCaughtUp() ? Phase.SERVING : Phase.CATCHING_UP);
     }
 
     /// Goes on catching up after an opening without a leader. Called periodically.
-    synchronized void tick() {
-        if (hasEnded && !canServe) {
-            canServe = catchUp().state() == Future.State.SUCCESS;
+    void tick() {
+        if (life.phase() == Phase.CATCHING_UP && isCaughtUp()) {
+            life.advance(Phase.SERVING);
         }
     }
 
-    /// Whether the member has applied the log, and waits for nothing but its vote.
-    boolean canServe() {
-        return canServe;
+    private boolean isCaughtUp() {
+        return catchUp().state() == Future.State.SUCCESS;
     }
 
     private CompletableFuture<Void> catchUp() {
         if (caughtUp == null || caughtUp.isCompletedExceptionally()) {
-            caughtUp = barrier.pass(Consistency.LEADER);
+            caughtUp = parts.barrier.pass(Consistency.LEADER);
         }
         return caughtUp;
     }

@@ -5,31 +5,23 @@ import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.spi.Event;
-import concord.raft.bootstrap.Participant;
 import concord.raft.commit.LogEntry;
 import concord.raft.disk.RefusalMark;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.health.HealthReport;
 import concord.raft.health.Watchdog;
-import concord.raft.leader.JoinRequests;
-import concord.raft.leader.RaftCluster;
-import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterContext;
-import concord.raft.members.Witness;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
 import concord.raft.message.Introduction;
 import concord.raft.message.Message;
 import concord.raft.message.MessageCodec;
 import concord.raft.message.Reply;
-import concord.raft.net.Followers;
-import concord.raft.net.RaftCalls;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
 import concord.raft.peer.PeerService;
 import concord.raft.peer.RefusedEntry;
 import concord.raft.read.ReadBarrier;
-import concord.raft.recovery.RestoreBootstrap;
 import concord.raft.server.Membership;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.RaftOpening;
@@ -39,6 +31,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -47,36 +40,30 @@ import org.apache.ratis.server.RaftConfiguration;
 
 /// Handles requests from other members. Callers outside the cluster can only ask for a handshake or
 /// take part in formation.
-///
-/// @param process tells this process from another with the same directory
-record PeerRequestHandler(
-        String process,
-        EngineParts parts,
-        ClusterContext context,
-        ClusterStatus status,
-        ClusterStart start,
-        ClusterLog log,
-        ClusterRounds rounds,
-        Participant participant,
-        RestoreBootstrap restore,
-        Witness witness,
-        AddressAnnouncer announcer,
-        JoinRequests requests,
-        RaftCluster cluster,
-        ReadBarrier barrier,
-        Followers followers,
-        RaftCalls calls)
-        implements PeerService {
+final class PeerRequestHandler implements PeerService {
+
+    /// Tells this process from another with the same directory.
+    private final String process = UUID.randomUUID().toString();
+
+    private final ClusterParts parts;
+    private final EngineParts engine;
+    private final ClusterContext context;
+
+    PeerRequestHandler(ClusterParts parts) {
+        this.parts = parts;
+        this.engine = parts.engine;
+        this.context = parts.context;
+    }
 
     @Override
     public CompletionStage<byte[]> answer(PeerCall call, Request request) {
         if (context.id().isEmpty()) {
-            participant.calledFrom(request.cluster());
+            parts.participant.calledFrom(request.cluster());
         }
         if (call != PeerCall.HELLO && call != PeerCall.FORM && !isOfThisCluster(request)) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(
-                            parts.node
+                            engine.node
                                     + " is in cluster "
                                     + (context.id().isEmpty() ? "none" : context.id())
                                     + ", and "
@@ -103,7 +90,7 @@ record PeerRequestHandler(
                             () -> MessageCodec.encode(receive(call, request)),
                             Thread::startVirtualThread);
             case STATE_HASH ->
-                    parts.check
+                    engine.check
                             .of(Long.parseLong(text(request.content())))
                             .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
             case PROPOSE, APPEND, SNAPSHOT, VOTE, STAND ->
@@ -113,27 +100,27 @@ record PeerRequestHandler(
 
     private Handshake handshake(Request request) {
         if (isOfThisCluster(request)) {
-            witness.judge(request.from(), Introduction.read(request.content()));
+            parts.witness.judge(request.from(), Introduction.read(request.content()));
         }
-        Watchdog watchdog = parts.watchdog;
-        Optional<String> problem = watchdog.problem().or(parts.disk::probe);
+        Watchdog watchdog = engine.watchdog;
+        Optional<String> problem = watchdog.problem().or(engine.disk::probe);
         var health =
                 new HealthReport(
                         process,
-                        !start.canServe(),
+                        !parts.life.canServe(),
                         problem.orElse(""),
                         watchdog.isStalled(),
                         watchdog.latencyMillis(),
-                        log.committed());
-        Handshake plain = context.id().isEmpty() ? participant.handshake() : asMember();
+                        parts.log.committed());
+        Handshake plain = context.id().isEmpty() ? parts.participant.handshake() : asMember();
         Handshake own =
                 plain.with(
-                        parts.common.own(),
+                        engine.common.own(),
                         health,
-                        status.noLeaderReason().orElse(""),
-                        witness.introduceTo(request.from()));
-        return parts.hasAutopilot
-                ? own.withAutopilot(parts.settings.get(ClusterSettings.ZONE))
+                        parts.status.noLeaderReason().orElse(""),
+                        parts.witness.introduceTo(request.from()));
+        return engine.hasAutopilot
+                ? own.withAutopilot(engine.settings.get(ClusterSettings.ZONE))
                 : own;
     }
 
@@ -144,13 +131,13 @@ record PeerRequestHandler(
                         .flatMap(peer -> Peer.of(peer).stream())
                         .toList();
         return new Handshake(
-                parts.node,
+                engine.node,
                 context.name(),
                 context.id(),
                 "",
                 members,
                 now.map(RaftConfiguration::getLogEntryIndex)
-                        .filter(index -> index <= log.committed())
+                        .filter(index -> index <= parts.log.committed())
                         .orElse(Handshake.NOWHERE));
     }
 
@@ -163,24 +150,24 @@ record PeerRequestHandler(
     /// taken over the address.
     private CompletionStage<byte[]> term(Request request) {
         String asked = text(request.content());
-        if (!asked.isEmpty() && !asked.equals(parts.node)) {
+        if (!asked.isEmpty() && !asked.equals(engine.node)) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("this is " + parts.node + ", not " + asked));
+                    new IllegalStateException("this is " + engine.node + ", not " + asked));
         }
         long term = context.raft().term();
-        byte[] run = witness.run().getBytes(StandardCharsets.US_ASCII);
+        byte[] run = parts.witness.run().getBytes(StandardCharsets.US_ASCII);
         return term > 0
                 ? done(ByteBuffer.allocate(Long.BYTES + run.length).putLong(term).put(run).array())
                 : CompletableFuture.failedFuture(
-                        new IllegalStateException(parts.node + " has no term yet"));
+                        new IllegalStateException(engine.node + " has no term yet"));
     }
 
     /// Reports the log time, or fails if it is unknown: the wall clock is no substitute.
     private CompletionStage<byte[]> clock() {
-        return parts.clock.isKnown()
-                ? done(parts.clock.reading().encoded())
+        return engine.clock.isKnown()
+                ? done(engine.clock.reading().encoded())
                 : CompletableFuture.failedFuture(
-                        new IllegalStateException(parts.node + " does not know the log time"));
+                        new IllegalStateException(engine.node + " does not know the log time"));
     }
 
     private CompletionStage<byte[]> readIndex(
@@ -188,16 +175,16 @@ record PeerRequestHandler(
         if (context.leads().isEmpty()) {
             return notLeader();
         }
-        return round.apply(barrier)
+        return round.apply(parts.barrier)
                 .thenApply(index -> {
-                    followers.awaits(request.from(), index);
+                    parts.followers.awaits(request.from(), index);
                     return number(index);
                 });
     }
 
     /// Blocks.
     private Reply receive(PeerCall call, Request request) {
-        rounds.wake();
+        parts.rounds.wake();
         try {
             Message message =
                     MessageCodec.message(request.content())
@@ -220,40 +207,40 @@ record PeerRequestHandler(
         switch (message) {
             case Message.Agree(ClusterProposal proposal) -> {
                 if (isOutside(proposal.cluster())) {
-                    participant.agree(proposal);
+                    parts.participant.agree(proposal);
                 }
             }
             case Message.Withdraw(ClusterProposal proposal) -> {
                 if (isOutside(proposal.cluster())) {
-                    participant.forget(proposal);
+                    parts.participant.forget(proposal);
                 }
             }
             case Message.Invite invite -> {
                 if (isOutside(invite.cluster())) {
-                    participant.join(from, invite);
+                    parts.participant.join(from, invite);
                 }
             }
             case Message.Diverged(Cluster.StateHashes states) ->
-                    parts.observer.on(
+                    engine.observer.on(
                             new Event.Diverged(
                                     from, states.index(), states.hashes(), states.odd()));
             case Message.Stop(long index) -> stopDiverged(index);
             case Message.Restored restored -> {
-                return restore.answer(restored);
+                return parts.restore.answer(restored);
             }
             case Message.Move(Endpoint address) -> {
-                return announcer.verify(new Peer(from, address));
+                return parts.status.announcer().verify(new Peer(from, address));
             }
             case Message.JoinOrLeave(Endpoint address, boolean isLeaving) -> {
-                if (!parts.hasAutopilot && context.isLeading()) {
+                if (!engine.hasAutopilot && context.isLeading()) {
                     throw new ConcordException.InvalidRequest("cluster.autopilot is off");
                 }
-                return parts.hasAutopilot
-                        ? requests.answer(new Peer(from, address), isLeaving)
+                return engine.hasAutopilot
+                        ? parts.requests.answer(new Peer(from, address), isLeaving)
                         : new Reply.NotLeader();
             }
             case Message.ToLeader request -> {
-                return start.hasEntered() ? cluster.answer(request) : new Reply.NotLeader();
+                return parts.life.hasEntered() ? parts.cluster.answer(request) : new Reply.NotLeader();
             }
         }
         return new Reply.Received();
@@ -263,28 +250,28 @@ record PeerRequestHandler(
     private boolean isOutside(String named) {
         String own = context.id();
         if (!own.isEmpty() && !own.equals(named)) {
-            throw new ConcordException.ConditionFailed(parts.node + " is in another cluster");
+            throw new ConcordException.ConditionFailed(engine.node + " is in another cluster");
         }
         return own.isEmpty();
     }
 
     private void stopDiverged(long index) {
         // First, since the stop ends a server's process.
-        new RefusalMark(parts.directory.root()).setOrLog(RefusalMark.DIVERGED);
+        new RefusalMark(engine.directory.root()).setOrLog(RefusalMark.DIVERGED);
         String reason =
                 "the state of this member differs from that of the majority at index "
                         + index
                         + ". Keep a copy of its data directory for a report. "
                         + RepairAdvice.REBUILD;
-        parts.failStop.fail(reason, new IllegalStateException(reason));
+        engine.failStop.fail(reason, new IllegalStateException(reason));
     }
 
     /// Formation holds its lock while it syncs.
     @Override
     public boolean isQuick(PeerCall question) {
         return switch (question) {
-            case HELLO -> start.hasEntered() && parts.disk.isChecked();
-            case TERM, CLOCK, READ_INDEX, READ_INDEX_IN_TERM -> start.hasEntered();
+            case HELLO -> parts.life.hasEntered() && engine.disk.isChecked();
+            case TERM, CLOCK, READ_INDEX, READ_INDEX_IN_TERM -> parts.life.hasEntered();
             default -> false;
         };
     }
@@ -293,7 +280,7 @@ record PeerRequestHandler(
     public Receiver open(PeerCall stream, Request request, Caller caller) {
         return stream == PeerCall.PROPOSE
                 ? new Proposals(caller)
-                : calls.open(stream, RaftOpening.read(request), caller);
+                : parts.calls.open(stream, RaftOpening.read(request), caller);
     }
 
     /// One member's entries. The first failure ends the stream, and that member resends all that
@@ -320,15 +307,15 @@ record PeerRequestHandler(
         public void receive(byte[] message) {
             Request entry = Request.read(message);
             if (!isOfThisCluster(entry) || context.leads().isEmpty()) {
-                throw new IllegalStateException(parts.node + " is not the leader");
+                throw new IllegalStateException(engine.node + " is not the leader");
             }
             if (!entry.traces().isEmpty()) {
                 LogEntry head = LogEntry.read(ByteBuffer.wrap(entry.content()));
-                parts.steps.forwarded(head.origin(), entry.traces());
+                engine.steps.forwarded(head.origin(), entry.traces());
             }
-            parts.wakeMaintenance();
+            engine.wakeMaintenance();
             try {
-                followers.awaits(entry.from(), context.raft().append(entry.content()));
+                parts.followers.awaits(entry.from(), context.raft().append(entry.content()));
             } catch (RefusedEntry e) {
                 proposer.reply(e.encoded());
                 throw e;
@@ -342,7 +329,7 @@ record PeerRequestHandler(
 
     private CompletionStage<byte[]> notLeader() {
         return CompletableFuture.failedFuture(
-                new IllegalStateException(parts.node + " is not the leader"));
+                new IllegalStateException(engine.node + " is not the leader"));
     }
 
     private static byte[] number(long number) {

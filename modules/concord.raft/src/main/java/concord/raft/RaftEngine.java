@@ -75,15 +75,15 @@ final class RaftEngine implements Engine, Seating, Surviving {
             Machine machine,
             Observer observer,
             Surroundings surroundings,
-            DataDirectory directory)
+            DataDirectory directory, Lifecycle life)
             throws IOException {
         this.parts =
                 new EngineParts(
                         settings, own, machine, observer, surroundings, directory, this::mode);
         this.mode =
                 ClusterSettings.isStandalone(settings)
-                        ? new SoloMode(settings, directory, parts)
-                        : new ClusterMode(settings, parts);
+                        ? new SoloMode(settings, parts, life)
+                        : new ClusterMode(new ClusterParts(settings, parts, life));
         // Created last, because it stays registered with the JVM until it is closed.
         this.heap = new HeapGuard(parts.committer.budget());
         this.files = new FileKeeper(parts);
@@ -270,7 +270,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
         Settings networked = StoredCluster.networked(parts.settings, Optional.empty());
         ClusterMode cluster;
         try {
-            cluster = new ClusterMode(networked, parts);
+            cluster = new ClusterMode(new ClusterParts(networked, parts, new Lifecycle(parts.observer)));
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -10,6 +10,7 @@ import concord.core.log.QueuedLogger;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
 import concord.core.spi.Event;
+import concord.raft.Lifecycle.Phase;
 import concord.raft.apply.LogMachine;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.LogEnd;
@@ -53,12 +54,14 @@ final class SoloMode implements RaftMode {
     private final boolean isNew;
     private final Cluster cluster;
     private final EngineParts parts;
+    private final Lifecycle life;
     private final LogMachine machine;
     private volatile @Nullable SoloWriter writer;
     private long logEnd = -1;
     private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
 
-    SoloMode(Settings settings, DataDirectory directory, EngineParts parts) throws IOException {
+    SoloMode(Settings settings, EngineParts parts, Lifecycle life) throws IOException {
+this.life = life;
         this.parts = parts;
         this.machine = parts.logMachine;
 
@@ -69,7 +72,7 @@ final class SoloMode implements RaftMode {
                         node,
                         new Endpoint("127.0.0.1", settings.get(ClusterSettings.PORT)),
                         parts.identity.directory());
-        this.directory = directory;
+        this.directory = parts.directory;
         Optional<ClusterId> known = directory.cluster();
         this.isNew = known.isEmpty();
         this.id = known.orElseGet(ClusterId::random);
@@ -97,6 +100,7 @@ final class SoloMode implements RaftMode {
     @Override
     public synchronized void start(LogEnd end, Optional<RaftConfiguration> members)
             throws IOException {
+        life.advance(Phase.LOADING);
         if (isNew) {
             directory.join(id);
         }
@@ -151,6 +155,7 @@ final class SoloMode implements RaftMode {
         parts.clock.lead(log.term());
         machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
         parts.committer.connect(started);
+life.advance(Phase.SERVING);
         parts.observer.on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
     }
 
@@ -236,6 +241,7 @@ final class SoloMode implements RaftMode {
 
     @Override
     public synchronized void close() {
+life.advance(Phase.CLOSED);
         SoloWriter now = writer;
         try {
             if (now != null) {

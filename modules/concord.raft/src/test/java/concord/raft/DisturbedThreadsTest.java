@@ -94,7 +94,7 @@ class DisturbedThreadsTest {
             real.links()
                     .loop()
                     .execute(() -> {
-                        Hidden.set(appender, "parts", failing);
+                        Hidden.set(field(appender, "streams"), "parts", failing);
                         Hidden.set(
                                 appender, "heartbeats", null); // the next heartbeat opens a stream
                     });
@@ -106,7 +106,7 @@ class DisturbedThreadsTest {
     private static LogAppender appender(TestCluster cluster) {
         Concord leader = cluster.awaitLeader();
         cluster.awaitApplied();
-        var all = (Map<?, ?>) field(leader, "member", "engine", "mode", "followers", "appenders");
+        var all = (Map<?, ?>) field(leader, "member", "engine", "mode", "parts", "followers", "appenders");
         return (LogAppender) all.values().iterator().next();
     }
 

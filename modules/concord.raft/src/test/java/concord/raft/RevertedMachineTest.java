@@ -55,12 +55,12 @@ class RevertedMachineTest {
 
     @Test
     void aFollowerGetsNoVoteAndStops() {
-        var witness = (Witness) field(members.of("n2"), "mode", "witness");
+        var witness = (Witness) field(members.of("n2"), "mode", "parts", "witness");
         String cluster = division("n2").getGroup().getGroupId().getUuid().toString();
         var opening = new RaftOpening("n2", cluster, "n3", witness.introduceTo("n3").encoded());
         rememberLater("n3", "n2");
 
-        var calls = (RaftCalls) field(members.of("n3"), "mode", "calls");
+        var calls = (RaftCalls) field(members.of("n3"), "mode", "parts", "calls");
         var vote =
                 calls.open(PeerCall.VOTE, opening, StandIn.of(PeerService.Caller.class, _ -> null));
         String why = assertThrows(IOException.class, () -> vote.receive(new byte[0])).toString();

@@ -70,7 +70,7 @@ public final class Foreground {
             // A founder's start lasts until the other founders run, which may exceed any timeout.
             CompletableFuture<Server.Started> opened = new CompletableFuture<>();
             if (!notifySocket.isEmpty()) {
-                Systemd.follow(notifySocket, () -> problem(opened));
+                Systemd.follow(notifySocket, () -> problem(server, opened));
             }
             Server.Started started = server.start(settings);
             banner(started.settings(), file, started.addresses(), hints);
@@ -90,10 +90,10 @@ public final class Foreground {
         return hook.failed(code);
     }
 
-    private static Optional<String> problem(CompletableFuture<Server.Started> opened) {
+    private static Optional<String> problem(Server server, CompletableFuture<Server.Started> opened) {
         return opened.isDone()
                 ? opened.join().status().get().problem()
-                : Optional.of("the member is opening; its log says what it waits for");
+                : Optional.of(server.phase());
     }
 
     private static void checkOwner(Path data) {

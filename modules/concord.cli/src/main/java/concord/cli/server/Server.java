@@ -44,6 +44,7 @@ public final class Server {
     private final ConcurrentLinkedDeque<Part> parts = new ConcurrentLinkedDeque<>();
     private final CompletableFuture<String> failure = new CompletableFuture<>();
     private volatile boolean isStopping;
+    private volatile String phase = "this member is starting";
     private volatile Optional<String> problem = Optional.of("not all ports listen yet");
 
     /// A server that is not started.
@@ -101,6 +102,11 @@ public final class Server {
         }
     }
 
+    /// What the member is doing, also before it has opened.
+    String phase() {
+ return phase;
+}
+
     /// Whether [#stop] has been called.
     boolean isStopping() {
         return isStopping;
@@ -113,6 +119,11 @@ public final class Server {
                 failure.complete("member " + node + " has stopped by itself: " + reason);
             }
         }
+
+        @Override
+        public void phaseChanged(String description) {
+phase = description;
+}
 
         @Override
         public Optional<String> problem() {

@@ -114,6 +114,11 @@ public final class Observers implements Observer {
         all.forEach(observer -> observer.tlsLoaded(certificates));
     }
 
+    @Override
+    public void phaseChanged(String description) {
+        all.forEach(observer -> observer.phaseChanged(description));
+    }
+
     /// Calls a listener with the reason when the member has stopped by itself.
     public void onFailure(Consumer<String> listener) {
         var unused = failure.thenAcceptAsync(listener, Thread.ofPlatform().daemon()::start);

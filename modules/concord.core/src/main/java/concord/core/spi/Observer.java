@@ -26,6 +26,14 @@ public interface Observer extends AutoCloseable {
         // most observers do not watch for expiry
     }
 
+    /// Signals that a durable member has entered another phase of its life, which shows what a slow
+    /// start waits for. The rules of [#on] apply.
+    ///
+    /// @param description a sentence for operators, such as "this member is checking its files"
+    default void phaseChanged(String description) {
+        // most observers wait until the member serves
+    }
+
     /// Returns the observer of operations, if any. Called once, before the member opens. Without
     /// any such observer, operations incur no overhead.
     default Optional<OperationObserver> operations() {

@@ -13,6 +13,7 @@ import concord.raft.message.Sighting;
 import concord.raft.net.Followers;
 import concord.raft.peer.Peer;
 import concord.raft.wire.PeerCall;
+import concord.raft.wire.RaftOpening;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
@@ -68,6 +69,22 @@ public final class Witness {
                 identity.sighting(member),
                 last.term(),
                 context.isVoter(member) ? last.index() : -1); // a new member may discard its log
+    }
+
+    /// What this member says when it opens a Raft stream to another.
+    public RaftOpening opening(String member) {
+        return new RaftOpening(context.self().id(), context.raft().cluster(), member, introduceTo(member).encoded());
+    }
+
+    /// Like [#objection], but first checks that the stream is meant for this member and cluster.
+    public Optional<String> check(PeerCall call, RaftOpening said) {
+        String self = context.self().id();
+        if (!said.to().equals(self)) {
+            return Optional.of("this is " + self + ", not " + said.to());
+        }
+        return !context.id().isEmpty() && said.cluster().equals(context.id())
+                ? objection(call, said.from(), Introduction.read(said.introduction()))
+                : Optional.of(self + " is not in that cluster");
     }
 
     /// Why a Raft call must not be served, if it must not.

@@ -16,6 +16,17 @@ final class HealthProbes {
     static final Set<String> PATHS = Set.of("/health", "/livez", "/readyz");
 
     private volatile @Nullable Concord member;
+    private volatile String phase = "this member is starting";
+
+    void phaseChanged(String description) {
+        phase = description;
+    }
+
+    /// The answer in etcd's form. Until the member has opened, its reason is the phase.
+    String body(boolean passes) {
+        String reason = member == null ? ",\"reason\":\"" + phase + "\"" : "";
+        return "{\"health\":\"" + passes + "\"" + reason + "}";
+    }
 
     /// Until this is called, every probe fails.
     void serving(Concord concord) {

@@ -114,7 +114,7 @@ final class MetricsPage implements AutoCloseable {
 
     private void probe(HttpExchange exchange, boolean head) throws IOException {
         boolean passes = probes.passes(exchange.getRequestURI());
-        byte[] body = ("{\"health\":\"" + passes + "\"}").getBytes(StandardCharsets.UTF_8);
+        byte[] body = probes.body(passes).getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(passes ? OK : UNAVAILABLE, head ? NO_BODY : body.length);
         if (!head) {

@@ -119,6 +119,11 @@ public final class MetricsProvider implements ObserverProvider {
         }
 
         @Override
+        public void phaseChanged(String description) {
+            page.ifPresent(it -> it.probes().phaseChanged(description));
+        }
+
+        @Override
         public void serving(Concord concord) {
             metrics.serving(concord);
             page.ifPresent(it -> it.probes().serving(concord));

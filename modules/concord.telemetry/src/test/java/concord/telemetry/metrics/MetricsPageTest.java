@@ -68,6 +68,15 @@ class MetricsPageTest {
     }
 
     @Test
+    void aProbeShowsWhatTheStartWaitsFor() throws Exception {
+        try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
+            page.probes().phaseChanged("this member is checking its files");
+            assertEquals("{\"health\":\"false\",\"reason\":\"this member is checking its files\"}",
+                    send(HttpRequest.newBuilder(URI.create(page.address()).resolve("/readyz"))).body());
+        }
+    }
+
+    @Test
     void aMemberThatReadsButIsNotReadyIsOnlyAlive() {
         Observer full =
                 new Observer() {

@@ -181,7 +181,8 @@ class EtcdLauncherIT {
             assertEquals("bound", messages.readLine());
             try (ServerProcess server = etcd(Map.of("NOTIFY_SOCKET", "notify"), flags)) {
                 assertEquals("EXTEND_TIMEOUT_USEC=60000000", messages.readLine());
-                assertTrue(messages.readLine().startsWith("STATUS=the member is opening"));
+                String phase = "this member is waiting to form or join a cluster";
+                assertTrue(messages.lines().limit(1000).anyMatch(("STATUS=" + phase)::equals));
                 server.kill().end();
             }
         } finally {
