@@ -115,7 +115,7 @@ final class FailStop {
         boolean first = reason.compareAndSet(null, why);
         if (first) {
             parts.logMachine.end();
-            parts.committer.stop(why);
+            parts.committer.completion().stop(why);
             parts.applied.fail(new ConcordException.Unavailable(why));
         }
         return first;

@@ -34,7 +34,7 @@ final class LogEvents implements LogListener {
 
     @Override
     public void onApplied(Batch batch) {
-        parts.committer.applied(batch);
+        parts.committer.completion().applied(batch);
         parts.observer.on(
                 new Event.Committed(batch.proposals().size(), batch.waited(System.nanoTime())));
     }
@@ -81,7 +81,7 @@ final class LogEvents implements LogListener {
 
     @Override
     public void onReplaced(long index) {
-        parts.machine.last(parts.node).ifPresent(parts.committer::overtaken);
+        parts.machine.last(parts.node).ifPresent(parts.committer.completion()::overtaken);
     }
 
     @Override

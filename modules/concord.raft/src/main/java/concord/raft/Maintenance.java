@@ -51,7 +51,7 @@ final class Maintenance implements Executor, AutoCloseable {
     /// @return whether the member is at rest
     private boolean maintain() {
         try {
-            parts.committer.expire(
+            parts.committer.completion().expire(
                     System.nanoTime(), parts.mode().noLeaderReason().orElse(Leadership.NO_LEADER));
             if (parts.failStop.isRunning()) {
                 parts.mode().maintain();

@@ -168,7 +168,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
 
     @Override
     public boolean withdraw(Proposal proposal) {
-        return parts.committer.withdraw(proposal);
+        return parts.committer.completion().withdraw(proposal);
     }
 
     @Override

@@ -1,17 +1,11 @@
 package concord.raft.commit;
 
-import concord.core.ConcordException;
 import concord.core.spi.Origin;
 import concord.core.spi.Proposal;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// the same order and with the same sequence numbers, and the state machine applies each exactly
 /// once.
 ///
-/// Only one thread submits at a time, so that log order equals proposal order.
+/// Only one thread submits at a time, so that log order equals proposal order. [Completion] answers the callers.
 public final class GroupCommitter {
 
     /// The capacity of a batch. A larger proposal gets a batch of its own.
@@ -61,14 +55,12 @@ public final class GroupCommitter {
         boolean offer(Runnable task);
     }
 
-    private final Executor completer;
-
-    private final AtomicLong applied = new AtomicLong();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition gathered = lock.newCondition();
     private final PendingBudget budget;
     private final Backlog backlog;
     private final InFlightBatches inFlight;
+    private final Completion completion;
     private final Linger linger = new Linger();
 
     /// The number of proposals the open batch lingers for.
@@ -78,9 +70,6 @@ public final class GroupCommitter {
 
     /// Whether the last batch had several proposals, so that others are likely to follow.
     private boolean concurrent;
-
-    /// The batch that its caller is committing, until it is applied.
-    private volatile @Nullable Batch direct;
 
     /// Changes only under the lock.
     private volatile @Nullable Connection connection;
@@ -95,10 +84,10 @@ public final class GroupCommitter {
             long session,
             long maxPendingBytes,
             LongConsumer store) {
-        this.completer = completer;
         this.budget = new PendingBudget(lock, maxPendingBytes, store);
         this.inFlight = new InFlightBatches(node, session, MAX_IN_FLIGHT);
         this.backlog = new Backlog(LogEntry.head(node, session), BATCH_BYTES);
+        this.completion = new Completion(this, completer, lock, backlog, inFlight);
     }
 
     /// Accepts a proposal, waiting at most the given time for capacity.
@@ -110,15 +99,14 @@ public final class GroupCommitter {
             backlog.add(proposal, length);
             if (expected > 0 && backlog.openCount() >= expected) {
                 gathered.signalAll();
-            } else if (isAlone()
-                    && connection instanceof DirectConnection to
-                    && to.acceptsDirect(proposal)) {
-                commitDirectly(to, proposal);
+            } else if (isAlone() && connection instanceof DirectConnection to && to.acceptsDirect(proposal)) {
+                backlog.seal();
+                send(Objects.requireNonNull(next()), to::commit);
             }
+            sendReady();
         } finally {
             lock.unlock();
         }
-        pump();
     }
 
     /// Whether the proposal just added is the only one that waits.
@@ -131,60 +119,28 @@ public final class GroupCommitter {
                 && !inFlight.hasUnsettled();
     }
 
+    /// Submits the batches that are ready, unless another thread is already doing so.
+    private void sendReady() {
+        while (!submitting && connection instanceof Connection to && next() instanceof Batch next) {
+            send(next, to);
+        }
+    }
+
     /// Releases the lock meanwhile, so that other callers can fill the next batch or time out.
-    private void commitDirectly(DirectConnection to, Proposal proposal) {
-        backlog.seal();
-        Batch batch = Objects.requireNonNull(backlog.poll());
-        inFlight.launch(batch);
+    private void send(Batch batch, Connection to) {
         submitting = true;
-        direct = batch;
         lock.unlock();
         try {
-            to.commit(batch);
+            to.submit(batch);
         } finally {
             lock.lock();
             submitting = false;
         }
-        if (direct == null) {
-            land(batch);
-            proposal.complete();
-        } else {
-            direct = null; // the member has stopped, or the next connection gets the batch
-        }
-    }
-
-    /// Submits the batches that are ready, unless another thread is already doing so.
-    private void pump() {
-        lock.lock();
-        if (submitting) {
-            lock.unlock();
-            return;
-        }
-        submitting = true;
-        try {
-            for (Batch next = next(); next != null; next = next()) {
-                Connection to = connection;
-                if (to == null) {
-                    return;
-                }
-                lock.unlock();
-                try {
-                    to.submit(next);
-                } finally {
-                    lock.lock();
-                }
-            }
-        } finally {
-            submitting = false;
-            lock.unlock();
-        }
     }
 
     private @Nullable Batch next() {
-        if (connection == null) {
-            return null;
-        }
-        Batch again = inFlight.again();
+        
+        Batch again = inFlight.nextToResend();
         if (again != null) {
             return again;
         }
@@ -196,7 +152,7 @@ public final class GroupCommitter {
         }
         Batch next = backlog.poll();
         if (next != null) {
-            inFlight.launch(next);
+            inFlight.add(next);
             concurrent = next.proposals().size() > 1;
             if (connection instanceof DirectConnection) {
                 gathered.signalAll(); // the thread that lingers may be the one to commit it
@@ -219,11 +175,7 @@ public final class GroupCommitter {
         lock.lock();
         try {
             connection = to;
-            inFlight.restart();
-        } finally {
-            lock.unlock();
-        }
-        pump();
+            inFlight.restart(); sendReady(); } finally { lock.unlock(); }
     }
 
     /// Stops sending until the next [#connect].
@@ -249,122 +201,6 @@ public final class GroupCommitter {
         }
     }
 
-    /// Completes an applied batch, whose proposals now hold their replies.
-    public void applied(Batch batch) {
-        if (batch.settle()) {
-            applied.incrementAndGet();
-            if (batch == direct) {
-                direct = null;
-                return;
-            }
-            if (batch.proposals().size() == 1 && isAwaited(batch) && landAlone(batch)) {
-                completeSafely(batch.proposals().getFirst());
-            } else if (!leaveOnCommittingThread(batch)) {
-                completer.execute(() -> leave(batch, Proposal::complete));
-            }
-        }
-    }
-
-    /// Whether all its callers block, so that completing it runs none of the application's code.
-    private static boolean isAwaited(Batch batch) {
-        for (Proposal proposal : batch.proposals()) {
-            if (!proposal.isAwaited()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// Has a standalone member's log thread answer the callers and send their next batch, if it
-    /// would otherwise sleep. That saves a round two wake-ups. The lock keeps later batches, whose
-    /// syncs may hang, from being queued first.
-    private boolean leaveOnCommittingThread(Batch batch) {
-        if (!(connection instanceof DirectConnection) || !isAwaited(batch)) {
-            return false;
-        }
-        lock.lock();
-        try {
-            return inFlight.size() == 1
-                    && connection instanceof DirectConnection to
-                    && to.offer(() -> leave(batch, GroupCommitter::completeSafely));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// A result that cannot be built, for lack of heap perhaps, must not stop the applying thread.
-    private static void completeSafely(Proposal proposal) {
-        try {
-            proposal.complete();
-        } catch (RuntimeException | Error e) {
-            proposal.fail(
-                    new ConcordException.Internal(
-                            "the write took effect, but its result could not be built", e));
-        }
-    }
-
-    /// Removes the batch if there is no other, and so nothing to send next.
-    private boolean landAlone(Batch batch) {
-        lock.lock();
-        try {
-            boolean isAlone =
-                    inFlight.size() == 1 && backlog.openCount() == 0 && !backlog.hasSealed();
-            if (isAlone) {
-                land(batch);
-            }
-            return isAlone;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void failed(Batch batch, ConcordException failure) {
-        if (batch.settle()) {
-            completer.execute(() -> leave(batch, proposal -> proposal.fail(failure)));
-        }
-    }
-
-    /// Fails the callers of an entry that the leader rejected, as any other leader would.
-    void refused(Origin origin, String why) {
-        @Nullable Batch batch;
-        boolean isUnwritten;
-        lock.lock();
-        try {
-            batch = inFlight.find(origin);
-            isUnwritten = batch != null && batch.refuse();
-        } finally {
-            lock.unlock();
-        }
-        if (batch != null) {
-            List<Proposal> proposals = batch.proposals();
-            ConcordException failure =
-                    isUnwritten
-                            ? new ConcordException.ValueTooLarge(why + ". Nothing was written")
-                            : new ConcordException.Unavailable(
-                                    why
-                                            + ", but another leader may have accepted it: read"
-                                            + " the key to find out");
-            completer.execute(() -> proposals.forEach(proposal -> proposal.fail(failure)));
-        }
-    }
-
-    /// Fails the batches up to `last`, which were skipped by installing another member's snapshot.
-    public void overtaken(Origin last) {
-        List<Batch> taken;
-        lock.lock();
-        try {
-            taken = inFlight.upTo(last);
-        } finally {
-            lock.unlock();
-        }
-        var failure =
-                new ConcordException.Unavailable(
-                        "the write took effect, but its result is unknown because"
-                                + " this member caught up from a snapshot: read the key to find"
-                                + " out");
-        taken.forEach(batch -> failed(batch, failure));
-    }
-
     /// Renumbers the in-flight batches in a new session, after the log turned out to hold a higher
     /// session, so that none of them was admitted. Call only while disconnected. Every rejected
     /// batch triggers a call; only the first has an effect.
@@ -377,45 +213,33 @@ public final class GroupCommitter {
         }
     }
 
-    private void land(Batch batch) {
-        inFlight.land(batch);
-        budget.release(batch.proposals());
+    /// The connection, if it is that of a standalone member.
+    @Nullable DirectConnection direct() {
+        return connection instanceof DirectConnection to ? to : null;
     }
 
-    /// Answers the callers of a batch, and sends the next one.
-    private void leave(Batch batch, Consumer<Proposal> answer) {
-        int queued = queued(); // before the first caller can return
-        batch.proposals().forEach(answer);
-        lock.lock();
-        try {
-            land(batch);
-            int answered = batch.proposals().size();
-            long round = batch.waited(System.nanoTime());
-            if (connection instanceof DirectConnection) {
-                if (answered > 1) {
-                    gather(answered, Linger.standalone(round));
-                }
-            } else if (answered + queued > 1 && lacks(answered + queued)) {
-                long nanos = linger.begin(round);
-                if (nanos > 0) {
-                    gather(answered + queued, nanos);
-                    linger.ended(
-                            answered, inFlight.isEmpty() ? backlog.openCount() - queued : answered);
-                }
+    boolean isConnected() {
+        return connection != null;
+    }
+
+    /// Waits briefly for the callers of a completed batch, and sends the next. The lock is held.
+    ///
+    /// @param queued the proposals that were in the open batch before those callers were answered
+    void sendAfter(Batch batch, int queued) {
+        int answered = batch.proposals().size();
+        long round = batch.waited(System.nanoTime());
+        if (connection instanceof DirectConnection) {
+            if (answered > 1) {
+                gather(answered, Linger.standalone(round));
             }
-        } finally {
-            lock.unlock();
+        } else if (answered + queued > 1 && lacks(answered + queued)) {
+            long nanos = linger.begin(round);
+            if (nanos > 0) {
+                gather(answered + queued, nanos);
+                linger.ended(answered, inFlight.isEmpty() ? backlog.openCount() - queued : answered);
+            }
         }
-        pump();
-    }
-
-    private int queued() {
-        lock.lock();
-        try {
-            return backlog.openCount();
-        } finally {
-            lock.unlock();
-        }
+        sendReady();
     }
 
     /// Holds the open batch until it has this many proposals, or the time is up.
@@ -438,60 +262,6 @@ public final class GroupCommitter {
         return backlog.openCount() < callers && !backlog.hasSealed() && inFlight.isEmpty();
     }
 
-    /// Withdraws an unsent proposal.
-    ///
-    /// @return false if it was already sent or settled
-    public boolean withdraw(Proposal proposal) {
-        lock.lock();
-        try {
-            boolean wasHere = backlog.remove(proposal);
-            if (wasHere) {
-                budget.release(List.of(proposal));
-            }
-            return wasHere;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// Fails the proposals that have timed out. Those already sent may still be committed.
-    ///
-    /// @param noLeader the reason to report while disconnected
-    public void expire(long nanoTime, String noLeader) {
-        List<Proposal> out = new ArrayList<>();
-        List<Proposal> unsent = new ArrayList<>();
-        boolean isConnected;
-        lock.lock();
-        try {
-            isConnected = connection != null;
-            if (!isConnected || !inFlight.isEmpty()) {
-                backlog.seal(); // starts the open batch's timeout while nothing moves
-            }
-            inFlight.all().forEach(batch -> out.addAll(batch.expired(nanoTime)));
-            unsent.addAll(backlog.removeExpired(nanoTime));
-            if (!unsent.isEmpty()) {
-                budget.release(unsent);
-            }
-        } finally {
-            lock.unlock();
-        }
-        if (!out.isEmpty() || !unsent.isEmpty()) {
-            completer.execute(() -> {
-                out.forEach(it -> it.fail(ConcordException.Timeout.ofWrite(limit(it))));
-                unsent.forEach(it ->
-                        it.fail(
-                                isConnected
-                                        ? ConcordException.Timeout.ofUnsentWrite(limit(it))
-                                        : ConcordException.Unavailable.ofUnsentWrite(
-                                                limit(it), noLeader)));
-            });
-        }
-    }
-
-    private static Duration limit(Proposal proposal) {
-        return Duration.ofNanos(proposal.limitNanos());
-    }
-
     /// Whether no proposal is unsent or in flight.
     public boolean isEmpty() {
         lock.lock();
@@ -512,34 +282,13 @@ public final class GroupCommitter {
         }
     }
 
-    /// The number of batches applied so far.
-    long progress() {
-        return applied.get();
-    }
-
     /// The budget for unsent and in-flight proposals, which also controls admission.
     public PendingBudget budget() {
         return budget;
     }
 
-    /// Rejects new proposals and fails all pending ones.
-    public void stop(String why) {
-        budget.end(why);
-        List<Batch> unsent;
-        List<Batch> out;
-        lock.lock();
-        try {
-            connection = null;
-            unsent = backlog.drain();
-            out = inFlight.all();
-        } finally {
-            lock.unlock();
-        }
-        var unknown =
-                new ConcordException.Unavailable(
-                        why + "; a write in progress may or may not have taken effect");
-        var known = new ConcordException.Unavailable(why + "; nothing was written");
-        out.forEach(batch -> failed(batch, unknown));
-        unsent.forEach(batch -> failed(batch, known));
+    /// The part that answers the callers.
+    public Completion completion() {
+        return completion;
     }
 }

@@ -70,7 +70,7 @@ public final class InFlightBatches {
     }
 
     /// The next batch to resend, or null if there is none.
-    @Nullable Batch again() {
+    @Nullable Batch nextToResend() {
         while (sent < batches.size()) {
             Batch next = batches.get(sent++);
             if (!next.isSettled()) {
@@ -81,7 +81,7 @@ public final class InFlightBatches {
     }
 
     /// Adds a batch that is sent for the first time, and assigns its sequence number.
-    void launch(Batch batch) {
+    void add(Batch batch) {
         batch.launch();
         batch.number(session, ++sequence);
         batches.add(batch);
@@ -90,7 +90,7 @@ public final class InFlightBatches {
     }
 
     /// Removes a settled batch.
-    void land(Batch batch) {
+    void remove(Batch batch) {
         int place = batches.indexOf(batch);
         if (place >= 0) {
             batches.remove(place);

@@ -85,7 +85,7 @@ public final class Router implements AutoCloseable {
         schedule(
                 () -> {
                     if (backoff.isStalled(
-                            System.nanoTime(), committer.progress(), expectsReply())) {
+                            System.nanoTime(), committer.completion().progress(), expectsReply())) {
                         disconnect();
                         backoff.timedOut();
                     }
@@ -168,13 +168,13 @@ public final class Router implements AutoCloseable {
     private void broken(Route which, Throwable cause) {
         LOG.log(System.Logger.Level.DEBUG, "the route to the leader failed", cause);
         if (cause instanceof RefusedEntry entry) {
-            committer.refused(entry.origin(), String.valueOf(entry.getMessage()));
+            committer.completion().refused(entry.origin(), String.valueOf(entry.getMessage()));
         }
         schedule(
                 () -> {
                     if (route == which) {
                         disconnect();
-                        schedule(this::connect, backoff.broken(committer.progress()));
+                        schedule(this::connect, backoff.broken(committer.completion().progress()));
                     }
                 },
                 0);

@@ -50,7 +50,7 @@ class GroupCommitterTest {
         propose("b");
         propose("c");
         assertEquals(List.of("a"), contents());
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         assertEquals(List.of("a", "bc"), contents());
     }
 
@@ -62,7 +62,7 @@ class GroupCommitterTest {
             propose(half);
         }
         assertEquals(GroupCommitter.MAX_IN_FLIGHT, line.size());
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         assertEquals(GroupCommitter.MAX_IN_FLIGHT + 1, line.size());
     }
 
@@ -74,7 +74,7 @@ class GroupCommitterTest {
         propose(large);
         propose("c");
         for (int i = 0; i < line.size(); i++) {
-            committer.applied(line.get(i));
+            committer.completion().applied(line.get(i));
         }
         assertEquals(List.of("a", "b", large, "c"), contents());
     }
@@ -106,7 +106,7 @@ class GroupCommitterTest {
                         ConcordException.Overloaded.class,
                         () -> small.propose(new TextProposal("y".repeat(60)), 0));
         assertTrue(String.valueOf(refused.getMessage()).contains("limits.pending-max-bytes"));
-        small.applied(line.getFirst());
+        small.completion().applied(line.getFirst());
         small.propose(new TextProposal("z".repeat(60)), 0);
         assertEquals(List.of("x".repeat(60), "z".repeat(60)), contents());
     }
@@ -122,7 +122,7 @@ class GroupCommitterTest {
                                         new TextProposal("y".repeat(60)),
                                         TimeUnit.SECONDS.toNanos(20)));
         Durable.await(() -> patient.getState() == Thread.State.TIMED_WAITING);
-        small.applied(line.getFirst());
+        small.completion().applied(line.getFirst());
         Durable.await(() -> line.size() == 2);
     }
 
@@ -137,9 +137,9 @@ class GroupCommitterTest {
     void anExpiredProposalFailsEvenIfTheQueueNeverMoves() {
         TextProposal inFlight = propose("a");
         TextProposal waiting = propose("b");
-        committer.expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
+        committer.completion().expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
         assertTrue(inFlight.isDone() == false && waiting.isDone() == false);
-        committer.expire(
+        committer.completion().expire(
                 System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertTrue(inFlight.failureMessage().contains("may or may not"), inFlight.failureMessage());
         assertTrue(
@@ -151,7 +151,7 @@ class GroupCommitterTest {
     void afterAStopNothingIsAcceptedAndWhatHadGoneOutHasAnUnknownOutcome() {
         TextProposal inFlight = propose("a");
         TextProposal waiting = propose("b");
-        committer.stop("the disk is gone");
+        committer.completion().stop("the disk is gone");
         assertTrue(inFlight.failureMessage().contains("may or may not"), inFlight.failureMessage());
         assertTrue(
                 waiting.failureMessage().contains("nothing was written"), waiting.failureMessage());
@@ -165,11 +165,11 @@ class GroupCommitterTest {
         propose("a");
         propose("b");
         assertTrue(committer.isWaiting());
-        assertEquals(0, committer.progress());
-        committer.applied(line.getFirst());
-        assertEquals(1, committer.progress());
-        committer.applied(line.getLast());
-        assertEquals(2, committer.progress());
+        assertEquals(0, committer.completion().progress());
+        committer.completion().applied(line.getFirst());
+        assertEquals(1, committer.completion().progress());
+        committer.completion().applied(line.getLast());
+        assertEquals(2, committer.completion().progress());
         assertFalse(committer.isWaiting());
     }
 
@@ -229,7 +229,7 @@ class GroupCommitterTest {
         List<TextProposal> callers = log.send(TextProposal.awaited("b"), TextProposal.awaited("c"));
         propose("d");
 
-        committer.applied(line.getLast());
+        committer.completion().applied(line.getLast());
         assertFalse(callers.stream().anyMatch(TextProposal::isDone));
         log.tasks.removeFirst().run();
 
@@ -274,12 +274,12 @@ class GroupCommitterTest {
             for (TextProposal proposal : proposals) {
                 committer.propose(proposal, 0);
             }
-            committer.applied(line.getFirst());
+            committer.completion().applied(line.getFirst());
             return List.of(proposals);
         }
 
         void assertAnsweredElsewhere(List<TextProposal> callers) {
-            committer.applied(line.get(1));
+            committer.completion().applied(line.get(1));
             assertEquals(List.of(), tasks);
             assertTrue(callers.stream().allMatch(TextProposal::isDone));
         }

@@ -53,7 +53,7 @@ class ResendTest {
         assertEquals(2, line.size(), "without a line nothing goes out");
         reconnect();
         assertEquals(first, line);
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         assertEquals(List.of(1L, 2L, 3L), line.stream().map(Batch::sequence).toList());
     }
 
@@ -67,7 +67,7 @@ class ResendTest {
             wide.propose(new TextProposal(large), 0);
         }
         assertEquals(2, line.size());
-        wide.applied(line.getFirst());
+        wide.completion().applied(line.getFirst());
         assertEquals(3, line.size());
     }
 
@@ -75,7 +75,7 @@ class ResendTest {
     void anAppliedBatchIsNotResent() {
         TextProposal a = propose("a");
         propose(FULL);
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         assertTrue(a.answer.isDone());
         reconnect();
         assertEquals(List.of(2L), line.stream().map(Batch::sequence).toList());
@@ -89,7 +89,7 @@ class ResendTest {
         assertNull(committer.find(new Origin("n2", SESSION, 1)));
         assertNull(committer.find(new Origin(NODE, SESSION - 1, 1)));
         assertNull(committer.find(new Origin(NODE, SESSION, 2)));
-        committer.applied(batch);
+        committer.completion().applied(batch);
         assertNull(committer.find(new Origin(NODE, SESSION, 1)));
     }
 
@@ -108,7 +108,7 @@ class ResendTest {
     void aBatchOvertakenByASnapshotTookEffectAndItsAnswerIsLost() {
         TextProposal a = propose("a");
         TextProposal b = propose(FULL);
-        committer.overtaken(new Origin(NODE, SESSION, 1));
+        committer.completion().overtaken(new Origin(NODE, SESSION, 1));
         assertTrue(a.failure().contains("took effect"), a.failure());
         assertFalse(b.answer.isDone());
     }
@@ -116,7 +116,7 @@ class ResendTest {
     @Test
     void aNewSessionRenumbersTheBatchesInFlight() {
         propose("a");
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         propose("b");
         committer.disconnect();
         committer.beginSession(99);
@@ -138,7 +138,7 @@ class ResendTest {
         committer.disconnect();
         committer.beginSession(99);
         reconnect();
-        committer.applied(line.getFirst());
+        committer.completion().applied(line.getFirst());
         committer.disconnect();
         committer.beginSession(99);
         reconnect();
@@ -156,7 +156,7 @@ class ResendTest {
         slow.connect(line::add);
         slow.propose(new TextProposal("a"), 0);
         slow.propose(new TextProposal(FULL), 0);
-        slow.applied(line.getFirst());
+        slow.completion().applied(line.getFirst());
         slow.disconnect();
         slow.beginSession(99);
         assertEquals(line.getLast(), slow.find(new Origin(NODE, 99, 1)));
@@ -168,23 +168,23 @@ class ResendTest {
         TextProposal a = propose("a");
         TextProposal b = propose("b");
         TextProposal c = propose("c");
-        assertFalse(committer.withdraw(a), "it is on its way");
-        assertTrue(committer.withdraw(b));
-        committer.applied(line.getFirst());
+        assertFalse(committer.completion().withdraw(a), "it is on its way");
+        assertTrue(committer.completion().withdraw(b));
+        committer.completion().applied(line.getFirst());
         assertTrue(a.answer.isDone());
-        committer.applied(line.getLast());
+        committer.completion().applied(line.getLast());
         assertTrue(c.answer.isDone());
         assertFalse(b.answer.isDone());
         ByteBuffer last = LogEntry.read(ByteBuffer.wrap(line.getLast().attempt())).commands();
         assertEquals("c", StandardCharsets.US_ASCII.decode(last).toString());
-        assertFalse(committer.withdraw(c), "it has its answer");
+        assertFalse(committer.completion().withdraw(c), "it has its answer");
     }
 
     @Test
     void withoutALineAProposalWaitsAndItsEndSaysThatNothingWasWritten() {
         committer.disconnect();
         TextProposal late = propose("late");
-        committer.expire(
+        committer.completion().expire(
                 System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertEquals("there is no leader, for 10000 ms; nothing was written", late.failure());
         TextProposal inTime = propose("in time");
@@ -204,7 +204,7 @@ class ResendTest {
             committer.propose(other, 0);
             patient.add(other);
         }
-        committer.expire(
+        committer.completion().expire(
                 System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertTrue(late.stream().allMatch(each -> each.answer.isCompletedExceptionally()));
         assertEquals(List.of(1), late.stream().map(each -> each.written).distinct().toList());
@@ -220,7 +220,7 @@ class ResendTest {
         GroupCommitter small = new GroupCommitter(Runnable::run, NODE, SESSION, 100, _ -> {});
         TextProposal late = new TextProposal("x".repeat(60));
         small.propose(late, 0);
-        small.expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
+        small.completion().expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         TextProposal next = new TextProposal("y".repeat(60));
         small.propose(next, 0);
         small.connect(line::add);

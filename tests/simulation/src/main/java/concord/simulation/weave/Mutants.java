@@ -38,7 +38,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
             Map.ofEntries(
                     Map.entry(
                             RAFT + "commit/",
-                            "Backlog Batch GroupCommitter InFlightBatches Router"),
+                            "Backlog Batch Completion GroupCommitter InFlightBatches Router"),
                     Map.entry(
                             RAFT + "net/",
                             "Appender AppendReceiver AppendStreams CommitNotices DueEntries FastPath Followers InFlightAppends Pacer RaftCalls"),
