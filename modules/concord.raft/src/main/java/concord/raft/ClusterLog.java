@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What the log of a cluster member holds and has promised, including what Ratis forgets at a
-/// restart.
+/// How far a cluster member's log is synced and committed, which Ratis forgets at a restart.
 final class ClusterLog {
 
     private final EngineParts parts;
@@ -33,7 +32,8 @@ final class ClusterLog {
         appliedConfiguration.accumulateAndGet(index, Math::max);
     }
 
-    /// The index comes first: entries are replaced only after the term has risen.
+    /// The last synced index and the current term. The index is read first, because entries are
+    /// replaced only after the term has risen.
     LogEnd end() {
         long synced = parts.logMachine.progress().map(it -> it.synced().index()).orElse(-1L);
         return new LogEnd(

@@ -66,7 +66,7 @@ final class ClusterMode implements RaftMode {
         return parts.log.promises();
     }
 
-    /// Others that have lost their files too need some seconds to notice.
+    /// Waits 5 s before it asks: other members that have lost their files too need time to notice.
     @Override
     public boolean awaitOthers(BooleanSupplier goesOn) {
         return !Timing.await(Duration.ofSeconds(5), () -> !goesOn.getAsBoolean())
@@ -122,8 +122,9 @@ final class ClusterMode implements RaftMode {
                 && context.members().seats().stream().noneMatch(Seat::isVacant);
     }
 
-    /// The leader may have made this member a voter and failed before it could tell it. A log that
-    /// reaches the join elects no candidate that takes this member for its predecessor.
+    /// Lets a new member vote while it hears no leader, which may have promoted it and failed
+    /// before telling it. This is safe once its log reaches its own addition: it then votes for no
+    /// candidate that mistakes it for an earlier member of the same name.
     private void activateWithoutLeader() {
         if (!parts.receiver.isFollowing()
                 && raft.configuration()
@@ -178,7 +179,8 @@ final class ClusterMode implements RaftMode {
         changed();
     }
 
-    /// A rebuilt member must not take its predecessor's removal for its own.
+    /// Records an applied configuration. One from before this member joined is no evidence of its
+    /// removal: it may concern an earlier member of the same name.
     private void noteApplied(RaftConfiguration configuration) {
         parts.log.configurationApplied(configuration.getLogEntryIndex());
         if (!parts.participant.precedesJoin(configuration.getLogEntryIndex())) {
@@ -275,7 +277,7 @@ final class ClusterMode implements RaftMode {
         raft.purgeLog(index);
     }
 
-    /// For a member that leaves, the autopilot knows a better successor.
+    /// Does nothing if the member leaves the cluster: the autopilot then picks a better successor.
     @Override
     public void handOver() {
         if (!engine.settings.get(ClusterSettings.LEAVE_ON_STOP)) {
@@ -292,7 +294,8 @@ final class ClusterMode implements RaftMode {
         }
     }
 
-    /// A voter waits for the majority to return, which may need its disk.
+    /// Whether this member may stop without waiting for a leader. A voter may not: a majority may
+    /// need its disk.
     private boolean isDispensable() {
         return !context.isMember()
                 || (!context.members().votes() && parts.status.lostMajority().isPresent());

@@ -214,7 +214,8 @@ this.life = life;
         witness.lostByCluster(index);
     }
 
-    /// With the autopilot, such a member asks to join again.
+    /// Records that a leader has reported this member as removed, and returns whether Raft should
+    /// shut down. With the autopilot, the member asks to join again instead.
     private boolean dismissed() {
         removal.dismissed();
         return !engine.hasAutopilot;

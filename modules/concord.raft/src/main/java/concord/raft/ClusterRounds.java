@@ -3,8 +3,8 @@ package concord.raft;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Decides which rounds of the [Maintenance] look after the cluster. Writes make the rounds
-/// frequent, but while the cluster is at rest, it needs no more than two a second.
+/// Decides which rounds of the [Maintenance] also check the cluster. Writes make the rounds
+/// frequent, but a stable cluster needs at most two checks a second.
 final class ClusterRounds {
 
     private static final long RESTING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

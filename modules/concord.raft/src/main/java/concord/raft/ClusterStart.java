@@ -35,8 +35,8 @@ final class ClusterStart {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    /// How long a known member waits. It opens even without a leader, since it may be the first to
-    /// restart.
+    /// How long a restarted member waits for a leader. It opens even without a leader, since it may
+    /// be the first to restart.
     private static final Duration LEADER_LIMIT = Duration.ofSeconds(5);
 
     /// How long a member waits whose new address the leader refuses. The first checks of a good
@@ -188,7 +188,7 @@ final class ClusterStart {
         end();
     }
 
-    /// Waits briefly.
+    /// Whether this member has caught up with a leader and is fully admitted. Blocks briefly.
     private boolean isServed() {
         try {
             catchUp().get(50, TimeUnit.MILLISECONDS);

@@ -41,13 +41,14 @@ final class FailStop {
         return reason.get();
     }
 
-    /// Ends the start, and returns its failure if that has its own advice.
+    /// Marks the start as over. Returns the `OpenFailed` that stopped the member meanwhile, if any.
     synchronized ConcordException.@Nullable OpenFailed endStart() {
         hasStarted = true;
         return refusedStart;
     }
 
-    /// The start reports a bad directory itself, and may go on with an empty one.
+    /// Whether the start reports this failure itself. It does so for a bad directory, since it may
+    /// go on with an empty one.
     private synchronized boolean isLeftToStart(Throwable cause) {
         if (cause instanceof ConcordException.OpenFailed refused) {
             refusedStart = refused;
@@ -60,7 +61,7 @@ final class FailStop {
         if (!stop(why)) {
             return;
         }
-        // A write may fail before the watch has looked.
+        // Deleted files can fail a write before FileWatch has noticed them.
         Optional<String> vanished = parts.files.vanished();
         if (vanished.isPresent()) {
             keep(vanished.get());
@@ -79,8 +80,8 @@ final class FailStop {
         }
     }
 
-    /// A server exits when the observers are told, so they are told only once memory is known not
-    /// to hold the last copy.
+    /// Closes Raft but keeps the state in memory, which may be the last copy. A server exits when
+    /// the observers are told, so they are told only once the others have a majority.
     private void keep(String finding) {
         String why = LOST_FILES.formatted(finding);
         reason.set(why);

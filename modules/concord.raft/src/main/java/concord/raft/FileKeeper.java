@@ -72,7 +72,7 @@ final class FileKeeper {
         }
     }
 
-    /// A file that is out of date only claims less, so a full disk is no reason to stop.
+    /// Only logs a failure, such as a full disk: a stale file merely understates the progress.
     private void saveIdentity() {
         try {
             parts.identity.save();

@@ -25,7 +25,7 @@ final class Maintenance implements Executor, AutoCloseable {
     private final Metronome maintenance =
             new Metronome("concord-maintenance", INTERVAL, SECOND, this::maintain);
 
-    /// Apart from the maintenance, which a hanging disk holds up.
+    /// Has its own thread, because a hanging disk blocks the maintenance.
     private final Metronome watching =
             new Metronome("concord-watchdog", Watchdog.INTERVAL, SECOND, this::watchProgress);
 

@@ -79,7 +79,7 @@ final class Metronome implements Executor, AutoCloseable {
         runAfter(endedNanos + intervalNanos - System.nanoTime());
     }
 
-    /// After [#close] it throws, which ends the rounds.
+    /// Schedules the next round. After [#close] it throws, which ends the rounds.
     private void runAfter(long nanos) {
         Future<?> replaced = next;
         next = thread.scheduleWithFixedDelay(this::run, nanos, intervalNanos, TimeUnit.NANOSECONDS);

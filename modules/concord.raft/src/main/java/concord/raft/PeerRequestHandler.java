@@ -182,7 +182,7 @@ final class PeerRequestHandler implements PeerService {
                 });
     }
 
-    /// Blocks.
+    /// Decodes and handles a message about formation or membership. Blocks.
     private Reply receive(PeerCall call, Request request) {
         parts.rounds.wake();
         try {
@@ -246,7 +246,7 @@ final class PeerRequestHandler implements PeerService {
         return new Reply.Received();
     }
 
-    /// Whether this member is in no cluster yet. It refuses if it is in another than the named one.
+    /// Whether this member is in no cluster yet. Throws if its cluster is not the named one.
     private boolean isOutside(String named) {
         String own = context.id();
         if (!own.isEmpty() && !own.equals(named)) {
@@ -256,7 +256,7 @@ final class PeerRequestHandler implements PeerService {
     }
 
     private void stopDiverged(long index) {
-        // First, since the stop ends a server's process.
+        // The directory is marked first, since the stop ends a server's process.
         new RefusalMark(engine.directory.root()).setOrLog(RefusalMark.DIVERGED);
         String reason =
                 "the state of this member differs from that of the majority at index "
@@ -266,7 +266,7 @@ final class PeerRequestHandler implements PeerService {
         engine.failStop.fail(reason, new IllegalStateException(reason));
     }
 
-    /// Formation holds its lock while it syncs.
+    /// No call is quick before this member has a cluster: formation holds its lock across an fsync.
     @Override
     public boolean isQuick(PeerCall question) {
         return switch (question) {
@@ -293,7 +293,8 @@ final class PeerRequestHandler implements PeerService {
             this.proposer = proposer;
         }
 
-        /// A leader that removes itself holds Ratis' lock while it closes.
+        /// Declines during a membership change: a leader that removes itself holds Ratis' lock
+        /// while it closes.
         @Override
         public boolean receiveQuickly(byte[] message) {
             boolean isQuick = context.raft().isSettled();

@@ -113,7 +113,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
         started = true;
     }
 
-    /// Otherwise the survivor of a lost majority would show only its last snapshot.
+    /// If there is no leader, applies the entries that were recorded as committed. The survivor of
+    /// a lost majority would otherwise show only its last snapshot.
     private void replayWithoutLeader() throws IOException {
         Optional<LogProgress> progress = parts.logMachine.progress();
         if (progress.isEmpty() || !parts.failStop.isRunning() || mode.noLeaderReason().isEmpty()) {
@@ -174,7 +175,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
     @Override
     public CompletableFuture<Void> barrier(Consistency level) {
         String why = parts.failStop.reason();
-        // A liveness probe is such a read, and a restart would lose what only memory has.
+        // Eventual reads go on after a loss of files: a liveness probe is one, and a restart would
+        // lose the data in memory.
         return why == null || (level == Consistency.EVENTUAL && hasLostFiles())
                 ? mode.barrier(level)
                 : CompletableFuture.failedFuture(new ConcordException.Unavailable(why));

@@ -31,7 +31,7 @@ interface RaftMode extends AutoCloseable {
     /// Empty before the start, and while a snapshot takes the place of the files.
     Optional<OpenLog> openLog();
 
-    /// What the member's files hold now; empty while it may yet discard them.
+    /// The term, vote and indexes that the files hold; empty while the member may yet discard them.
     Optional<Promises> promises() throws IOException;
 
     CompletableFuture<Void> barrier(Consistency level);

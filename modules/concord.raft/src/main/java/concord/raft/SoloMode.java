@@ -159,7 +159,7 @@ life.advance(Phase.SERVING);
         parts.observer.on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
     }
 
-    /// Every acknowledged write is applied, and no other member can lead.
+    /// Passes at once: every acknowledged write is applied, and no other member can lead.
     @Override
     public CompletableFuture<Void> barrier(Consistency level) {
         return PASSED;

@@ -69,7 +69,8 @@ public final class LogClock {
         return known;
     }
 
-    /// Whether the estimate rests on more than an entry, which may be old when it is applied.
+    /// Whether the time of the estimate's term was reported by a member or set as leader. An
+    /// entry's timestamp is not enough, since it may be old when it is applied.
     public synchronized boolean isCurrent() {
         return known && heardTerm == term;
     }

@@ -54,7 +54,7 @@ public final class LogMachine extends BaseStateMachine
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    /// Ratis' own fields of an entry. It would write a larger entry than it can read back.
+    /// Room for Ratis' own fields. Without it, Ratis could write an entry too large to read back.
     private static final int FRAMING_BYTES = 128;
 
     private final Machine machine;
@@ -249,7 +249,7 @@ public final class LogMachine extends BaseStateMachine
 
     /// Reads the machine while no entry is being applied.
     ///
-    /// @param isWanted whether to do so even after the end, as long as the state is whole
+    /// @param isWanted whether to do so even after [#end], unless an entry is half applied
     public <T> T betweenEntries(Supplier<T> read, boolean isWanted) {
         synchronized (applyLock) {
             if (ended && (isPartial || !isWanted)) {

@@ -113,10 +113,10 @@ public final class AutopilotPlanner {
         MemberState leader = before.getFirst();
         List<MemberState> next = new ArrayList<>(List.of(leader));
         fill(next, target, where(before, MemberState::stays));
-        // A leaving leader has no heir at this point, so it takes one even beyond the target.
+        // A leaving leader has no successor yet, so one is added even beyond the target.
         int size = Math.max(target, next.size() + (leader.isLeaving ? 1 : 0));
         fill(next, size, where(learners, it -> it.isReady() && it.stays()));
-        // Only a voter that leaves on purpose shrinks the cluster. It may return otherwise.
+        // Only a voter that asks to leave shrinks the cluster. A silent one may return.
         fill(next, target, where(before, it -> !it.isLeaving));
         if (learners.stream().anyMatch(it -> it.health == Health.UNSURE && it.stays())) {
             fill(next, target, before); // leaving voters wait for that successor

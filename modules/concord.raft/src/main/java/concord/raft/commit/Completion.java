@@ -89,7 +89,8 @@ public final class Completion {
         }
     }
 
-    /// A result that cannot be built, for lack of heap perhaps, must not stop the applying thread.
+    /// Completes a proposal, or fails it if its result cannot be built, as for lack of heap. An
+    /// exception must not stop the applying thread.
     private static void completeSafely(Proposal proposal) {
         try {
             proposal.complete();

@@ -126,7 +126,7 @@ public final class GroupCommitter {
         }
     }
 
-    /// Releases the lock meanwhile, so that other callers can fill the next batch or time out.
+    /// Submits a batch without the lock, so that other callers can fill the next one or time out.
     private void send(Batch batch, Connection to) {
         submitting = true;
         lock.unlock();

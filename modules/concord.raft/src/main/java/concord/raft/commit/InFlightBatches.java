@@ -32,8 +32,9 @@ public final class InFlightBatches {
         this.most = most;
     }
 
-    /// A member's sessions must increase. A clock that went back is detected when the first entry
-    /// is not admitted; the random part distinguishes two starts in the same millisecond.
+    /// Creates a session number from the clock. A member's sessions must increase. A clock that
+    /// went back is detected when the first entry is not admitted; the random part distinguishes
+    /// two starts in the same millisecond.
     public static long newSession(long wallClockMillis) {
         return (wallClockMillis << 20) | ThreadLocalRandom.current().nextInt(1 << 20);
     }

@@ -11,7 +11,7 @@ public final class Linger {
     private static final long STANDALONE_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int STANDALONE_SHARE = 8;
 
-    /// So many misses in a row show callers that do not return. Fewer happen to any.
+    /// Waiting stops after this many useless waits in a row. Fewer occur under any load.
     private static final int TOLERATED_MISSES = 4;
 
     /// From then on, only one round in this many tries again.
@@ -22,7 +22,7 @@ public final class Linger {
     /// Begins by assuming that callers return.
     public Linger() {}
 
-    /// The wait of a standalone member, whose round is too cheap to be worth more.
+    /// The wait on a standalone member. It is short, because another round costs little there.
     static long standalone(long roundNanos) {
         return Math.min(roundNanos / STANDALONE_SHARE, STANDALONE_MAX_NANOS);
     }

@@ -94,8 +94,8 @@ public final class Router implements AutoCloseable {
                 0);
     }
 
-    /// A batch is not late while data is on its way to the leader or back, and never in this
-    /// member's own log. To resend it would only add a copy to a link that is slow.
+    /// Whether the stall timeout runs. It does not on the leader itself, nor while data is in
+    /// transit to or from the leader: a resend would only add load to a slow link.
     private boolean expectsReply() {
         return to != null
                 && committer.isWaiting()
@@ -121,7 +121,8 @@ public final class Router implements AutoCloseable {
         }
     }
 
-    /// A leader that is elected again may have lost the entries of its earlier term.
+    /// Routes to the current leader. Every new term reconnects and so resends, because a re-elected
+    /// leader may have lost the entries of its earlier term.
     private void connect() {
         long now = leadership.term();
         if (now != term) {

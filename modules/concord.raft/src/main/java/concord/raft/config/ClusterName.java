@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 
 /// With `cluster.initial-only`, only founders take the cluster's name from their settings. A member
-/// that joins asks those in `cluster.members`, and one that restarts its data directory.
+/// that joins asks those in `cluster.members`, and one that restarts reads its data directory.
 public final class ClusterName {
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(2);

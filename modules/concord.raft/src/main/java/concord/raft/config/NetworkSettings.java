@@ -80,7 +80,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         return new NetworkSettings(settings, members, self);
     }
 
-    /// The autopilot admits every member that can connect.
+    /// Refuses an unprotected Raft port with the autopilot, which admits anyone who can connect.
     private static void requireProtection(Settings settings) {
         String host = settings.get(ClusterSettings.HOST);
         if (settings.get(ClusterSettings.AUTOPILOT)
@@ -96,7 +96,7 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
         }
     }
 
-    /// `cluster.secret` and `cluster.previous-secret`, which counts only beside the first.
+    /// `cluster.secret`, and then `cluster.previous-secret`, which is ignored without the first.
     private static List<String> secrets(Settings settings) {
         return Stream.of(ClusterSettings.SECRET, ClusterSettings.PREVIOUS_SECRET)
                 .map(settings::get)

@@ -48,7 +48,8 @@ public record OpenCluster(Settings settings, DataDirectory directory) {
         }
     }
 
-    /// A full disk must not keep a member from starting whose settings require TLS anyway.
+    /// Records that this member requires TLS. If its settings require TLS anyway, a failure such as
+    /// a full disk does not prevent the start.
     private void noteClosed() throws IOException {
         try {
             note().set(true);
@@ -83,7 +84,8 @@ public record OpenCluster(Settings settings, DataDirectory directory) {
                         + " raft.tls.self-signed=true. See 'Closing an open cluster' in docs/tls.md.");
     }
 
-    /// A member that is new, restored, recovered or alone has nobody to stay compatible with.
+    /// Whether the directory names other members, which may speak plaintext. A member that is new,
+    /// restored, recovered or alone has none.
     private boolean hasOthers() throws IOException {
         Optional<ClusterId> cluster = directory.cluster();
         if (cluster.isEmpty() || RestoredDirectory.awaitsId(directory)) {

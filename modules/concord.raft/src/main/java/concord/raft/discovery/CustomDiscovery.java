@@ -22,10 +22,11 @@ public final class CustomDiscovery implements Discovery {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
 
-    /// An older result counts as a failure: the next lookup hangs.
+    /// A result older than this counts as a failure, because the next lookup must be hanging.
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /// After an outage of the registry, the running members need time to renew their entries.
+    /// The successful lookups in a row after which the result is trusted. After an outage of the
+    /// registry, the running members need time to renew their entries.
     private static final int SETTLED_STREAK = 3;
 
     /// @param streak the number of successful lookups in a row, up to [#SETTLED_STREAK]

@@ -9,8 +9,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /// An entry that is known to be committed, stored in the group's `committed` file.
 ///
-/// The file is overwritten in place without a sync, since a stale or missing note only claims less.
-/// It holds the term, the index and a check value.
+/// The file is overwritten in place without a sync, since a stale or missing note only understates
+/// the commit index. It holds the term, the index and a check value.
 final class CommitNote {
 
     private static final int BYTES = 3 * Long.BYTES;

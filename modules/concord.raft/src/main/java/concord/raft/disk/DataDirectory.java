@@ -71,7 +71,8 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         }
     }
 
-    /// The lock files of a running member may have been deleted, so its log is asked too.
+    /// Locks the directory. It also checks the lock on each log, since the lock files of a running
+    /// member may have been deleted.
     private static ProcessLock acquire(Path root) throws IOException {
         ProcessLock lock = ProcessLock.acquire(root, "lock", holder -> inUse(root, holder));
         try {
@@ -279,7 +280,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
         return root.resolve(RAFT).resolve(cluster.toString());
     }
 
-    /// Holds a restored group until its cluster has an id, since Ratis starts all in [#raft].
+    /// Holds a restored group until its cluster has an id: Ratis starts every group in [#raft].
     Path restored() {
         return root.resolve("restored");
     }

@@ -83,7 +83,7 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                 : Optional.empty();
     }
 
-    /// The settings lack a name that the autopilot has chosen, but the configuration has it.
+    /// This member's stored name, which the settings lack if the autopilot chose it.
     private String recordedName() {
         Optional<String> directory = state.identity().value().map(Identity.Summary::directory);
         return state.group().flatMap(GroupState::applied).stream()
@@ -133,8 +133,9 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                                 false));
     }
 
-    /// The member must not start an empty log beside its real one, nor one from before a recovery.
-    /// Without the file `cluster`, the name of its only group tells its cluster.
+    /// Refuses a directory whose cluster id is in doubt. The member must not start an empty log
+    /// beside its real one, nor one from before a recovery. Without the file `cluster`, the name of
+    /// its only group tells its cluster.
     private Optional<Refuse> unknownCluster() {
         SmallFile<ClusterId> file = state.cluster();
 
@@ -182,7 +183,8 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                 .isPresent();
     }
 
-    /// Ratis starts every group that it finds. Only a recovery has two, and then of two clusters.
+    /// Refuses a second group, since Ratis starts every group that it finds. Only a recovery in
+    /// progress has two, with different cluster ids.
     private Optional<Refuse> secondLog() {
         for (ClusterId id : state.logs()) {
             GroupState own = state.group().orElseThrow();
@@ -221,8 +223,9 @@ record DirectoryRules(DirectoryState state, String node, String cluster, Purpose
                 .map(why -> Refuse.damaged(state.identity().path(), why, RepairAdvice.IF_LOST));
     }
 
-    /// A standalone member would wait for the others forever. If its log does not name them yet, it
-    /// would become a second cluster with the same id.
+    /// Refuses to open a cluster member's directory standalone. The member would wait for the
+    /// others forever. If its log does not name them yet, it would become a second cluster with the
+    /// same id.
     private Optional<Refuse> notAlone(Optional<RaftConfiguration> members) {
         Optional<ClusterProposal> agreed =
                 state.group().isPresent()

@@ -42,7 +42,7 @@ public record DirectoryState(
         }
     }
 
-    /// No server may have the directory open.
+    /// Reads the files. No server may have the directory open.
     public static DirectoryState read(DataDirectory directory) throws IOException {
         Path root = directory.root();
         SmallFile<ClusterId> cluster = directory.clusterFile();
@@ -110,7 +110,7 @@ public record DirectoryState(
         return identity.value().map(it -> it.promises().index()).orElse(-1L);
     }
 
-    /// What the member has promised in a cluster.
+    /// The [Promises] that the `identity` file records for a cluster.
     Promises promises(ClusterId in) {
         return identity.value()
                 .filter(it -> identityProblem().isEmpty() && it.cluster().equals(in.toString()))

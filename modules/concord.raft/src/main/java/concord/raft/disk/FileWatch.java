@@ -21,10 +21,10 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 public final class FileWatch {
 
     /// Checks are at least 100 ms apart, so a file may be away for a second, as during a rename
-    /// that is undone. More patience would let the member acknowledge more writes to deleted files.
+    /// that is undone. A longer wait would let the member acknowledge more writes to deleted files.
     private static final int CHECKS_IF_MISSING = 12;
 
-    /// Another file in the place of the member's own is unlikely to go away.
+    /// Fewer checks suffice for a replaced file, which is unlikely to be put back.
     private static final int CHECKS_IF_REPLACED = 3;
 
     /// Something that is wrong.
@@ -50,7 +50,7 @@ public final class FileWatch {
     private final Identity identity;
     private final SegmentFollower follower = new SegmentFollower();
 
-    /// The small files that were there.
+    /// The small files that any check has seen, and that must therefore still exist.
     private final Set<Path> seen = new ConcurrentSkipListSet<>();
 
     private volatile int findings;

@@ -15,7 +15,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 
 /// The rules of the [Verdict] for a Raft group. First its data must be readable, which is all that
-/// a recovery needs. Then the files must hold all that the member has promised to others.
+/// a recovery needs. Then the files must hold the votes and entries that other members rely on.
 final class GroupRules {
 
     private final DirectoryState state;
@@ -38,8 +38,8 @@ final class GroupRules {
         this.log = new LogRules(group, needed());
     }
 
-    /// The last entry that the member must have. Either record may be lost, or be as old as the
-    /// log.
+    /// The last entry that the member must have, by the files `synced` and `identity`. Either may
+    /// be lost, or be as outdated as the log.
     private long needed() {
         return Math.max(group.synced().index(), promised.index());
     }
@@ -94,12 +94,13 @@ final class GroupRules {
         return group.members().value().map(LogEntryProto::getIndex).orElse(-1L);
     }
 
-    /// Ratis stores the members with the first chunk of a new member's snapshot.
+    /// Whether a configuration is stored without a log or a snapshot. Ratis stores it with the
+    /// first chunk of a new member's snapshot.
     private boolean hasOnlyMembers() {
         return appliedIndex() >= 0 && !group.hasEntries();
     }
 
-    /// The files are created first, then recorded, and only then used.
+    /// Whether the group's files once existed. They are created, then recorded, and only then used.
     private boolean wasCreated() {
         return state.note(DataDirectory.GROUP_NOTE).equals(group.cluster().toString())
                 || group.members().exists()
@@ -123,7 +124,7 @@ final class GroupRules {
                                 true));
     }
 
-    /// Only the name tells where the log goes on.
+    /// Refuses a renamed snapshot, since only its name tells at which index the log continues.
     private Optional<Refuse> misnamedSnapshot() {
         return group.snapshot()
                 .filter(it -> !it.path().equals(it.original()))
@@ -208,7 +209,8 @@ final class GroupRules {
                 : Optional.empty();
     }
 
-    /// The member applies the configurations after its snapshot again, but no earlier one.
+    /// Whether a newer configuration was applied and is lost. A restart reapplies only those after
+    /// the snapshot.
     private boolean isOutdated(long configuration) {
         return Math.max(configuration, -1) < promised.configuration()
                 && promised.configuration() <= group.start().getIndex();

@@ -129,7 +129,7 @@ public record GroupState(
                 List.copyOf(configurations));
     }
 
-    /// Parsing every entry would copy the whole log.
+    /// Looks only at the field tags, since parsing every entry would copy the whole log.
     private static boolean isConfiguration(ByteBuffer entry) throws IOException {
         CodedInputStream fields = CodedInputStream.newInstance(entry);
         for (int tag = fields.readTag();

@@ -19,11 +19,12 @@ import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// The `identity` file of a data directory: its [Lineage], its [Promises], and its [Sighting]s of
-/// other members (ADR 31).
+/// The `identity` file of a data directory, which exposes stale copies (ADR 31). It holds the
+/// directory's id and starts ([Lineage]), the Raft state that it must still have ([Promises]), and
+/// the last known state of each other member ([Sighting]).
 ///
 /// The file is a [SummedLine], since a wrong sighting would stop a sound member. It may lag behind
-/// memory, and then only claims less.
+/// memory, and then only understates the progress.
 public final class Identity {
 
     static final String FILE = "identity";
@@ -43,7 +44,7 @@ public final class Identity {
 
     private String stored = "";
 
-    /// What a failed write may have stored all the same.
+    /// The text of the last write, which may be on the disk even if that write failed.
     private String attempted = "";
 
     private Lineage lineage;
@@ -121,7 +122,7 @@ public final class Identity {
         return directory;
     }
 
-    /// The directory's runs, and how far the current one has come.
+    /// The latest starts from this directory, and the index that the current one has reached.
     public synchronized Lineage lineage() {
         return lineage.reaching(promises.index());
     }
@@ -147,7 +148,7 @@ public final class Identity {
         isUrgent |= promises.term() != before.term() || promises.hasVoted() != before.hasVoted();
     }
 
-    /// Begins a run, durably. If the disk has no room for a new file, it overwrites the old one.
+    /// Durably records a new start. If the disk has no room for a new file, it writes in place.
     ///
     /// @param logEnd the last entry that the directory has
     public void beginRun(long logEnd) throws IOException {
@@ -190,7 +191,7 @@ public final class Identity {
         }
     }
 
-    /// Whether the file lacks more than the progress of a log.
+    /// Whether a new term, a vote or another member's restart has yet to be saved.
     public synchronized boolean isUrgent() {
         return isUrgent;
     }

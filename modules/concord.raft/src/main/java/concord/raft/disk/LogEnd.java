@@ -8,7 +8,7 @@ import java.io.IOException;
 /// @param term its stored term
 public record LogEnd(long index, long term) {
 
-    /// That of a member without a cluster.
+    /// The value for a member without a cluster.
     public static final LogEnd NONE = new LogEnd(-1, 0);
 
     /// Checks that a replay has found the same log as the [Verdict].

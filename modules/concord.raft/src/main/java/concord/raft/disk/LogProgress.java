@@ -26,10 +26,10 @@ public final class LogProgress implements AutoCloseable {
     private final SyncedIndex synced;
     private final CommitNote committed;
 
-    /// The truncations that wait for the log's thread. A sync before them is of replaced entries.
+    /// The truncations queued for the log's thread. A sync before them may cover replaced entries.
     private int queuedTruncations;
 
-    /// The first index that those remove.
+    /// The first index that the queued truncations remove.
     private volatile long replacedFrom = Long.MAX_VALUE;
 
     private @Nullable IOException notLowered;

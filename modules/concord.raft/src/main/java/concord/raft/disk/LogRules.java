@@ -46,7 +46,7 @@ final class LogRules {
         return end(log);
     }
 
-    /// Of several chains, the one with the latest entry counts, as in an election.
+    /// The end of the chain of segments. Of several, the most up-to-date wins, as in an election.
     private TermIndex end(List<Scanned> segments) {
         Set<Long> joints = new HashSet<>();
         TermIndex end = group.start();
@@ -109,7 +109,7 @@ final class LogRules {
                                 true));
     }
 
-    /// Terms never fall along a log, so a later leader has replaced the end of such a segment.
+    /// Whether a later leader has replaced the end of a segment. Terms never decrease along a log.
     private boolean wasReplaced(Scanned segment) {
         return log.stream()
                 .anyMatch(it ->
@@ -117,7 +117,8 @@ final class LogRules {
                                 && it.last().getTerm() > segment.last().getTerm());
     }
 
-    /// Damage may hide entries, so it counts only if they are known to be elsewhere.
+    /// Whether a segment is a copy, overlaps another, or is damaged. Damage may hide entries, so it
+    /// qualifies only if they are known to be elsewhere.
     private boolean isInTheWay(Scanned segment, List<Scanned> others) {
         if (segment.name().isCopy()) {
             return true;
@@ -133,7 +134,7 @@ final class LogRules {
                                 : it.first() > segment.first() && it.last().equals(end()));
     }
 
-    /// An open segment claims all later entries.
+    /// Whether two segments share an index. An open segment has no upper bound.
     private static boolean overlap(Scanned earlier, Scanned later) {
         return earlier.first() <= later.first() && later.first() <= earlier.name().last();
     }
@@ -159,7 +160,7 @@ final class LogRules {
         return log.stream().flatMap(it -> misnamed(it).stream()).findFirst();
     }
 
-    /// Only the last segment may be open.
+    /// Refuses an open segment that is not the last, or whose name has a suffix.
     private Optional<Refuse> misnamed(Scanned segment) {
         Path proper =
                 segment.equals(log.getLast())
@@ -218,7 +219,8 @@ final class LogRules {
                 .map(it -> damaged(it, RepairAdvice.RECOVER_REST));
     }
 
-    /// A truncation first lowers the synced index. A standalone member never truncates.
+    /// Whether a crash during a truncation explains a short segment. A truncation first lowers the
+    /// synced index, and a standalone member never truncates.
     private boolean isBeingTruncated(Scanned segment) {
         return segment.equals(log.getLast())
                 && segment.finding() instanceof Finding.Whole

@@ -8,10 +8,10 @@ package concord.raft.disk;
 /// @param configuration the index of the newest configuration that was applied, or -1
 public record Promises(long term, boolean hasVoted, long index, long configuration) {
 
-    /// Those of a member that has stored nothing.
+    /// The value for a member that has stored nothing.
     public static final Promises NONE = new Promises(0, false, -1, -1);
 
-    /// All that these and later ones say. After a restart, a member knows less than it has.
+    /// Merges in a later reading, which after a restart may show less than is stored.
     Promises and(Promises later) {
         return new Promises(
                 Math.max(term, later.term),

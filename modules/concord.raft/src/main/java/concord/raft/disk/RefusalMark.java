@@ -32,7 +32,7 @@ public record RefusalMark(Path root) {
         }
     }
 
-    /// The empty file comes first, since it also fits on a full disk.
+    /// Creates the mark and then writes the reason, since an empty file fits even on a full disk.
     void set(String why) throws IOException {
         Path mark = root.resolve(FILE);
         if (!Files.exists(mark)) {

@@ -50,7 +50,7 @@ public sealed interface Repair {
         }
     }
 
-    /// Ratis shortens a closed segment first, and then renames it.
+    /// Renames a closed segment that Ratis had shortened, but not yet renamed, before a crash.
     record FinishTruncation(Segment segment, long last) implements Repair {
         @Override
         public void apply(DataDirectory directory, Observer observer) throws IOException {

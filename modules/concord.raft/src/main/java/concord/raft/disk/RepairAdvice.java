@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// copy: the others rely on the entries that it has acknowledged.
 public final class RepairAdvice {
 
-    /// Without those settings, a member that founded its cluster would found a second one.
+    /// The advice for rejoining. Without these settings, a founder would form a second cluster.
     public static final String REJOIN =
             "start it with cluster.join-only and the others in cluster.members or discovery, and add it again (concord cluster add)";
 
@@ -37,7 +37,7 @@ public final class RepairAdvice {
 
     static final String RECOVER_REST = rebuildOr(REST);
 
-    /// Part of a refusal that only an operator may end.
+    /// The phrase that marks a refusal which only an operator may resolve.
     public static final String ONLY_COPY =
             "this data.dir may hold the only copy of acknowledged writes";
 
@@ -56,7 +56,7 @@ public final class RepairAdvice {
                     + PROCEDURE
                     + "). To give it up, move data.dir aside and rebuild this member";
 
-    /// The cause of every refusal that an empty directory ends.
+    /// Marks a refusal that a start with an empty directory would resolve.
     private static final class BadDirectory extends RuntimeException {
         private static final long serialVersionUID = 1;
 

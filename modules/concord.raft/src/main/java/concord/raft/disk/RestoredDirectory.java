@@ -90,7 +90,7 @@ public final class RestoredDirectory {
             Sync.force(root.resolveSibling("."));
             format.put(STAGE, peers.size() == 1 ? UNUSED_ALONE : UNUSED);
         } catch (IOException | RuntimeException e) {
-            // The state goes first, while the lock and the stage still keep a member from it.
+            // Delete the state first, while the lock and the stage keep a member from opening it.
             DataDirectory.deleteTree(directory.group(id));
             for (Path rest : content(root)) {
                 DataDirectory.deleteTree(rest);
@@ -99,9 +99,9 @@ public final class RestoredDirectory {
         }
     }
 
-    /// Members that were restored from different files, or with different members, get different
-    /// ids and so never take their states for the same. It serves only until they have agreed on a
-    /// random one.
+    /// Derives a provisional cluster id. Members that were restored from different files, or with
+    /// different members, get different ids and so never take their states for the same. It serves
+    /// only until they have agreed on a random one.
     private static ClusterId commonId(String cluster, Image image) throws IOException {
         MessageDigest digest = MD5FileUtil.newMD5();
         image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
@@ -109,7 +109,7 @@ public final class RestoredDirectory {
                 UUID.nameUUIDFromBytes(digest.digest(cluster.getBytes(StandardCharsets.UTF_8))));
     }
 
-    /// An empty volume has `lost+found`.
+    /// Lists a directory without `lost+found`, which even an empty volume has.
     private static List<Path> content(Path root) throws IOException {
         return DataDirectory.list(root).stream()
                 .filter(file -> !file.endsWith("lost+found"))

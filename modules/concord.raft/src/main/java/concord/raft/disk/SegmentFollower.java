@@ -24,7 +24,7 @@ final class SegmentFollower {
     /// The longest varint of a length.
     private static final int LENGTH_BYTES = 5;
 
-    /// To copy a larger entry takes longer than a read of the next length alone.
+    /// After a larger entry only the next length is read, which is faster than filling the window.
     private static final int SMALL_ENTRY_BYTES = 8 << 10;
 
     private final ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);

@@ -13,7 +13,8 @@ public final class SetAside {
 
     private static final String FOLDER = "aside";
 
-    /// The mark of the refusal goes last, so that a crash leaves nothing that opens.
+    /// The files in the order of their move. The [RefusalMark] is last, so that a crash leaves
+    /// nothing that opens.
     private static final List<String> FILES =
             List.of(
                     "raft",
@@ -49,7 +50,7 @@ public final class SetAside {
         return place;
     }
 
-    /// Whether a directory has had a cluster, and so must found none.
+    /// Whether files were ever set aside. The member then had a cluster, and must form no new one.
     public static boolean hasHappened(DataDirectory directory) {
         return Files.exists(directory.root().resolve(FOLDER));
     }

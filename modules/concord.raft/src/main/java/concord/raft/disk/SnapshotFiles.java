@@ -117,7 +117,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         }
     }
 
-    /// Ratis' own method fails for a file of 2 GiB.
+    /// Computes the MD5 of a file. Ratis' own method fails for a file of 2 GiB.
     private static MD5Hash computeSum(Path snapshot) throws IOException {
         MessageDigest md5 = MD5FileUtil.newMD5();
         Files.copy(snapshot, new DigestOutputStream(OutputStream.nullOutputStream(), md5));

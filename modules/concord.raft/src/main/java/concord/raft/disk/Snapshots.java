@@ -39,7 +39,7 @@ public final class Snapshots {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    /// One may be in transfer to a follower while the next two are written.
+    /// The snapshots retained. One may be in transfer to a follower while the next two are written.
     private static final int KEPT = 3;
 
     private static final int ABANDON_SECONDS = 5;

@@ -27,7 +27,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 /// One thread at a time may append or close.
 public final class SoloLog implements Closeable {
 
-    /// More than the headers, length and checksum around the commands of an entry.
+    /// An upper bound on the headers, length and checksum around the commands of an entry.
     private static final int ENVELOPE_BYTES = 512;
 
     /// A new segment needs the directory's path, and waits this long for a rename to be undone.

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// Ratis writes all pending entries and syncs once, so after a power loss a later entry may survive
 /// while an earlier one does not. Neither was acknowledged, but only this index shows that.
 ///
-/// The file is overwritten in place. A higher value needs no sync, since a stale one only claims
-/// less. It holds the index and a check value within one sector. No interrupt closes it.
+/// The file is overwritten in place. A higher value needs no sync, since a stale one only
+/// understates the progress. It holds the index and a check value within one sector. No interrupt
+/// closes it.
 ///
 /// The writer of the log also locks this file, since scripts delete lock files that they take for
 /// stale. POSIX drops the lock if the process closes any descriptor of the file, so a running
@@ -48,7 +49,7 @@ public final class SyncedIndex implements AutoCloseable {
     record Note(long index, boolean hasBatches) {
         private static final Note NONE = new Note(-1, false);
 
-        /// The last entry in which a hole is damage, and no unfinished write.
+        /// The last entry in which an unwritten sector means damage rather than a torn write.
         long withoutHoles() {
             return hasBatches ? index : UNKNOWN;
         }
@@ -62,10 +63,10 @@ public final class SyncedIndex implements AutoCloseable {
     private final Path path;
     private final RandomAccessFile file;
 
-    /// Only a channel flushes the drive on macOS, and no interrupt closes one of this kind.
+    /// Syncs the file. Only a channel flushes the drive on macOS; this kind survives interrupts.
     private final AsynchronousFileChannel sync;
 
-    /// Windows has no keys, but does not let an open file be replaced.
+    /// The file key, such as the inode. Null on Windows, where an open file cannot be replaced.
     private @Nullable Object key;
 
     private @Nullable FileLock lock;
@@ -181,8 +182,9 @@ public final class SyncedIndex implements AutoCloseable {
         }
     }
 
-    /// Some file systems change the key of a file. Unlike a copy, such a file still shows what is
-    /// written. A crash may leave the probe behind, so it must not exceed the index.
+    /// Whether a value written to the open file can be read at its path. This tells a copy from a
+    /// file whose key has changed, as on some file systems. A crash may leave the probe behind, so
+    /// it must not exceed the index.
     private boolean showsAtPath(long probe) throws IOException {
         write(probe);
         try {
@@ -201,7 +203,7 @@ public final class SyncedIndex implements AutoCloseable {
         return index;
     }
 
-    /// How often entries were about to be replaced.
+    /// The number of calls of [#lower], by which a reader notices a truncation.
     int lowerings() {
         return lowerings.get();
     }
@@ -214,7 +216,7 @@ public final class SyncedIndex implements AutoCloseable {
         }
     }
 
-    /// Durably claims no entry after this one.
+    /// Durably lowers the index to this entry, before a truncation.
     synchronized void lower(long kept) throws IOException {
         index = Math.min(index, kept);
         lowerings.incrementAndGet();

@@ -28,7 +28,7 @@ final class TailRepair {
     /// Room for the file system's own records of a new file.
     private static final long SPARE_BYTES = 1 << 20;
 
-    /// Each copy is a whole segment, and a member that keeps crashing makes one at every start.
+    /// Limits the copies: each is a whole segment, and a crash loop makes one at every start.
     private static final int KEPT_COPIES = 3;
 
     private TailRepair() {}

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// The answer to whether a data directory may be used: open it, after any repairs, or refuse it.
-/// Ratis believes whatever it finds. It deletes an empty segment, and votes with the rest.
+/// Ratis trusts whatever it finds: it would delete an empty segment, and vote with the rest.
 public sealed interface Verdict {
 
     /// What the directory is needed for.
@@ -15,7 +15,7 @@ public sealed interface Verdict {
         STANDALONE,
         CLUSTER,
         AUTOPILOT,
-        /// A recovery begins a new cluster, so it needs the data but not the member's promises.
+        /// A recovery begins a new cluster, so it needs the data but no vote or identity.
         RECOVERY
     }
 

@@ -1,2 +1,2 @@
-/// Whether a member that answers also works.
+/// Detects members that answer but make no progress.
 package concord.raft.health;

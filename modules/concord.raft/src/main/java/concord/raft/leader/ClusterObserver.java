@@ -33,7 +33,7 @@ final class ClusterObserver {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    /// Leaves a stopping member time to leave even if another one is down.
+    /// An unready member counts as down after this time, so that a stopping one can still leave.
     private static final long DOWN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /// A leaving leader waits a moment, so that its successor is not a member that also leaves.
@@ -88,7 +88,8 @@ final class ClusterObserver {
                 Instant.now());
     }
 
-    /// An earlier directory of that name may answer too, so only one that follows counts.
+    /// A member's directory id, or empty unless it has caught up: an earlier directory may answer
+    /// under the same name.
     private String directory(String id) {
         return id.equals(context.self().id())
                 ? context.self().directory()
@@ -127,7 +128,7 @@ final class ClusterObserver {
         return found;
     }
 
-    /// A member without the autopilot would not return after it was dropped.
+    /// Whether all members have the autopilot. One without it would not return after being dropped.
     private boolean isUnanimous() {
         List<String> manual = health.withoutAutopilot();
         if (!manual.isEmpty()) {
@@ -165,7 +166,7 @@ final class ClusterObserver {
         if (unready < 0) {
             return Health.READY;
         }
-        // A leaving voter waits that long in all, however many learners join meanwhile.
+        // A leaving voter waits DOWN_NANOS in all, however many learners join meanwhile.
         boolean isLate =
                 !votes && leavingSince.values().stream().anyMatch(it -> now - it > DOWN_NANOS);
         return isLate || unready > Math.min(graceNanos, DOWN_NANOS) ? Health.DOWN : Health.UNSURE;

@@ -40,7 +40,7 @@ public final class MembershipController implements AutoCloseable {
     /// How long a command waits for the change before it.
     private static final Duration TURN_LIMIT = Duration.ofSeconds(5);
 
-    /// How long it waits for one that an earlier leader has begun.
+    /// How long a command waits for a change that an earlier leader has begun.
     private static final Duration SETTLE_LIMIT = Duration.ofSeconds(2);
 
     static final Duration CHANGE_LIMIT = Duration.ofMinutes(30);
@@ -58,7 +58,7 @@ public final class MembershipController implements AutoCloseable {
     private final Planner planner;
     private final Supplier<ClusterObserver> observers;
 
-    /// An empty one is a tick.
+    /// Hands commands to the controller's thread. An empty element only wakes it.
     private final SynchronousQueue<Optional<Submitted>> commands = new SynchronousQueue<>(true);
 
     private final BackgroundTask thread = new BackgroundTask();
@@ -81,7 +81,7 @@ public final class MembershipController implements AutoCloseable {
         this.observers = () -> new ClusterObserver(settings, context, health, requests);
     }
 
-    /// Has the cluster observed, and starts the thread if this member has become the leader. Called
+    /// Wakes the controller's thread, or starts it if this member has become the leader. Called
     /// periodically.
     public void tick() {
         commands.offer(Optional.empty());
@@ -92,7 +92,7 @@ public final class MembershipController implements AutoCloseable {
         return isClosed ? OptionalLong.empty() : context.leads();
     }
 
-    /// Has a command carried out, and waits for that.
+    /// Runs a command on the controller's thread, and waits for its reply.
     Reply execute(Message.Command command) {
         if (command instanceof Message.ChangeSeat) {
             newcomers.common().requireRead(SEATS_FORMAT);
@@ -107,7 +107,7 @@ public final class MembershipController implements AutoCloseable {
                 .run(add, () -> term.isPresent() && term().equals(term));
     }
 
-    /// Has one step planned and taken in its turn, and waits for that.
+    /// Waits until the controller's thread has planned and taken one step.
     Reply submit(Function<Observation, Planner.Step> command) {
         Submitted submitted = new Submitted(command, new CompletableFuture<>());
         long begun = System.nanoTime();
@@ -152,7 +152,7 @@ public final class MembershipController implements AutoCloseable {
         }
     }
 
-    /// Takes any step that is due, so that one which keeps failing holds up no other.
+    /// Takes one of the due steps at random, so that one which keeps failing holds up no other.
     private void reconcile(RaftConfiguration settled, ClusterObserver observer) {
         List<Planner.Step> due = planner.plan(observer.observe(settled));
         try {

@@ -25,7 +25,7 @@ public record Newcomers(ClusterContext context, CommonCapabilities common, LongS
     private static final Duration GREETING_PAUSE = Duration.ofMillis(100);
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(30);
 
-    /// Asks afresh, since the learner may have restarted after its last report.
+    /// Throws unless a learner can serve. It is asked again, since it may have restarted.
     void requireServing(Peer learner) {
         HealthReport health = hello(learner.address()).health();
         if (!health.canServe()) {

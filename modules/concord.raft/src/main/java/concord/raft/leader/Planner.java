@@ -39,7 +39,7 @@ record Planner(boolean autopilot, int voters) {
     /// Transfer leadership to this voter.
     record Transfer(String to) implements Step {}
 
-    /// Leave the leader's own removal to any successor, provided that these voters can go on.
+    /// Hand over to a successor that removes this leader, if these voters have a majority.
     record Resign(List<RaftPeer> remaining) implements Step {}
 
     /// The step for an operator's command.
@@ -96,7 +96,7 @@ record Planner(boolean autopilot, int voters) {
         return peer;
     }
 
-    /// An addition may be repeated after a change of leader.
+    /// Whether the member already awaits its vote, as when an addition is repeated to a new leader.
     private static boolean isAdmitted(Peer peer, Membership members) {
         return members.awaitsVote(peer.id())
                 && members.find(peer.id()).flatMap(Peer::of).filter(peer::matches).isPresent();
@@ -106,7 +106,7 @@ record Planner(boolean autopilot, int voters) {
     static Step admit(Observation seen, Message.Add add, Peer peer) {
         Membership before = seen.membership();
         newcomer(add, before);
-        // A smaller cluster works only while all are up, so two changes lose nothing there.
+        // Fewer than three voters tolerate no failure anyway, so two changes lose nothing.
         boolean atOnce = add.atOnce() && before.voters().size() >= 3;
         if (atOnce && add.replaces().equals(seen.leader())) {
             return new Resign(before.voters());
@@ -232,7 +232,7 @@ record Planner(boolean autopilot, int voters) {
                 before.metadata().deciding(new Quorum.Decision(seen.time(), change.reason())));
     }
 
-    /// The autopilot would admit a removed member again, unless the metadata names it.
+    /// Removes a member. With the autopilot, the metadata names it to prevent its readmission.
     private Membership without(String id, Membership before) {
         requireMember(id, before.all());
         Membership after = before.without(id);

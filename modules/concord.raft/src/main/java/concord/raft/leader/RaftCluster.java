@@ -64,7 +64,7 @@ public record RaftCluster(
         if (members().stream().noneMatch(member -> member.id().equals(id))) {
             throw new ConcordException.NotFound("there is no member " + id);
         }
-        // The leader only adds if it has fewer than three members.
+        // With fewer than three voters, the leader adds the new member but keeps the old one.
         if (!ask(new Message.Add(newId, address, id, true), LONG).equals(new Reply.Added(true))) {
             remove(id);
         }

@@ -78,8 +78,8 @@ public final class StalledLeader {
                 || 2 * Membership.names(half).stream().filter(some::contains).count() > half.size();
     }
 
-    /// Ratis refuses a transfer until the newest configuration is committed, which takes this
-    /// member's disk.
+    /// Transfers leadership, or else steps down. Ratis refuses a transfer until the newest
+    /// configuration is committed, which needs this member's stalled disk.
     private void yieldTo(String successor) {
         LOG.log(
                 System.Logger.Level.WARNING,

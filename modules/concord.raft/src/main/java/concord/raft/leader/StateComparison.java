@@ -99,7 +99,7 @@ public final class StateComparison {
         return states;
     }
 
-    /// Has every member hash its state at the index that it returns.
+    /// Commits an entry at which every member hashes its state, and returns its index.
     private long commitCheck() {
         String failed = "the log entry for the state comparison failed: ";
         long term = context.raft().term();

@@ -38,7 +38,7 @@ public final class AddressAnnouncer {
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// Longer than an ordinary election, which needs no search.
+    /// The wait before all discovered addresses are tried. It outlasts an ordinary election.
     private static final long SEARCH_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
@@ -129,7 +129,8 @@ public final class AddressAnnouncer {
         }
     }
 
-    /// A member that gets this announcement replies with its own.
+    /// While a member is silent, announces the leader's address to the other discovered addresses.
+    /// A member that gets the announcement replies with its own.
     private void searchForSilentMembers() {
         List<Endpoint> answering =
                 context.others().stream()

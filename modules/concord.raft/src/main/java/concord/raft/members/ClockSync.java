@@ -84,7 +84,7 @@ public final class ClockSync {
         return learned;
     }
 
-    /// After a reply from an earlier term, the other members get a moment to do better.
+    /// Ends the wait. After a reply from an earlier term, it waits briefly for a more recent one.
     private void answered(CompletableFuture<Void> learned) {
         var unused =
                 learned.completeOnTimeout(

@@ -101,7 +101,7 @@ public final class ClusterContext {
         isLeading = false;
     }
 
-    /// Every read needs these lists, so they are kept until the members or their addresses change.
+    /// The current members. Every read needs them, so they are cached until they change or move.
     public MemberView members() {
         RaftConfiguration configuration = raft.configuration().orElse(null);
         MemberView now = members;

@@ -30,10 +30,10 @@ public final class MemberHealth {
 
     private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /// For a member that answers on an unbroken stream, and so has nothing new to report.
+    /// The interval for a member that answers on an unbroken stream, and so has no news.
     private static final long CALM_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /// Only the leader needs to know soon that a learner is gone.
+    /// The interval at which followers probe learners. Only the leader needs to notice a loss soon.
     private static final long LEARNER_PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long INQUIRY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -210,7 +210,8 @@ public final class MemberHealth {
                 || hasAdvanced(peer.id());
     }
 
-    /// Voters follow each other's progress, so that they recognise a copy from the same run.
+    /// Whether another voter last reported an index below the commit index. Voters track each
+    /// other's progress, so that they also recognise a copy taken since the last start.
     private boolean hasAdvanced(String id) {
         Handshake last = handshakes.get(id);
         return last != null

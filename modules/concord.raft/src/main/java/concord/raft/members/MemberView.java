@@ -77,13 +77,13 @@ public record MemberView(
         return now == configuration && addresses.version() == moves;
     }
 
-    /// Whether the member that has this members votes in either half.
+    /// Whether this member votes in the old or the new configuration.
     public boolean votes() {
         return voters.stream().anyMatch(ReadBarrier.Electorate::hasSelf);
     }
 
-    /// The view of the member that has this members. During a change it has the new voters, unless
-    /// the old ones have lost their majority.
+    /// This member's view of the quorum. During a change it has the new voters, unless the old ones
+    /// have lost their majority.
     public Quorum quorum(
             Predicate<String> isMissing, boolean autopilot, List<Quorum.Decision> decisions) {
         List<String> old =

@@ -23,7 +23,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
 /// Asks all members that can be reached what they know of this one, before it takes part in Raft.
-/// Otherwise a copy could elect itself, or be elected by members that know no better.
+/// Otherwise a stale copy of its directory could elect itself, or be elected by members that have
+/// seen no later state.
 ///
 /// Used by the thread that opens the member.
 public final class StartInquiry {
@@ -71,7 +72,7 @@ public final class StartInquiry {
     }
 
     /// Whether each majority of the voters has a member that has answered, so that no commit is on
-    /// this member alone. It does not listen yet, so two copies never count on each other.
+    /// this member alone. This member does not listen yet, so two copies never count on each other.
     private boolean coversEveryMajority(Collection<RaftPeer> voters) {
         return 2
                         * voters.stream()
@@ -103,7 +104,7 @@ public final class StartInquiry {
     }
 
     /// Has the [Witness] refuse a sole voter whose log ends before what the others have committed.
-    /// Such a voter has all that anybody has, and the others may never have met it.
+    /// Such a voter must have every entry, and the others may never have met it.
     ///
     /// @param newest the last configuration in the log, committed or not
     /// @param lastIndex the end of the log
@@ -123,7 +124,7 @@ public final class StartInquiry {
         return answers.values().stream().mapToLong(it -> it.health().committed()).max().orElse(-1);
     }
 
-    /// Has the members that have answered store this run, once this member listens.
+    /// Asks the members that have answered to record this start. Call it once this member listens.
     public CompletableFuture<?> showRun() {
         long begun = System.nanoTime();
         return CompletableFuture.allOf(
@@ -133,7 +134,7 @@ public final class StartInquiry {
                 .exceptionally(unheard -> null);
     }
 
-    /// The other member calls back, at first on a connection that is still broken.
+    /// Retries, because the other member calls back, at first on a connection that is still broken.
     private CompletableFuture<Reply> showRun(Endpoint to, long begun) {
         return new Message.Move(context.self().address())
                 .send(context.links(), to, LIMIT)

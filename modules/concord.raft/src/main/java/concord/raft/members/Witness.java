@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether a process is the member that the cluster means (ADR 31): it has the directory
-/// that the configuration records, and all that this directory was ever seen to have.
+/// Detects a member that runs on a wrong or stale data directory (ADR 31). A member must have the
+/// directory that the configuration records, and all that this directory was ever seen to have.
+/// This is not the witness of other Raft systems, a voter without data.
 ///
 /// A member judges itself by what the others know of it, and rejects the Raft calls of a copy. No
 /// method waits for the disk, except [#refusal] and [#remember].
@@ -90,7 +91,7 @@ public final class Witness {
     /// Why a Raft call must not be served, if it must not.
     ///
     /// A busy leader's introduction is often out of date when it arrives. A candidate commits
-    /// nothing, so it gets no vote while it shows less than it was seen with.
+    /// nothing, so it gets no vote while it reports a lower index than it has reported before.
     public Optional<String> objection(PeerCall call, String from, Introduction said) {
         judge(from, said);
         Sighting known = identity.sighting(from);
@@ -116,7 +117,7 @@ public final class Witness {
                     .ifPresent(it -> endOfCopy.accumulateAndGet(it, Math::min));
             refuse(from + " has met this member in a later state");
         } else if (own.index() < said.acknowledged() && own.term() <= said.term()) {
-            // Only a later leader can have had the entries replaced.
+            // Only a leader of a later term could have truncated acknowledged entries.
             refuse(
                     "its log ends at entry %s, but it has acknowledged entry %s to %s"
                             .formatted(own.index(), said.acknowledged(), from));
@@ -164,7 +165,7 @@ public final class Witness {
                 .ifPresent(it -> judge(other, it));
     }
 
-    /// Records that this member runs on a copy from the past.
+    /// Records that this member runs on a stale copy of its directory.
     void refuse(String why) {
         finding.compareAndSet(
                 null, "data.dir is a copy from the past, or has lost entries: " + why);
@@ -178,8 +179,8 @@ public final class Witness {
                         .formatted(index, RepairAdvice.ONLY_COPY));
     }
 
-    /// Takes note of a member that answers where the cluster knows it. Only a voter has promised
-    /// anything.
+    /// Records the state of a member that answers at its known address. Tracking begins when it is
+    /// a voter, since no commit depends on a learner.
     void met(Handshake member) {
         Lineage its = member.introduction().sender();
         if (!its.equals(Lineage.NONE)
@@ -195,7 +196,7 @@ public final class Witness {
         identity.save();
     }
 
-    /// Names this run of this directory, for [#recognises].
+    /// An id of this directory and its current start, for [#recognises].
     public String run() {
         return name(identity.lineage().sighting());
     }
@@ -217,8 +218,8 @@ public final class Witness {
         return run.directory() + "/" + run.token();
     }
 
-    /// The reason to stop for good, if there is one. It is stored first, since the witness may be
-    /// down at the next start.
+    /// The reason to stop for good, if there is one. It is stored first, since the member that
+    /// revealed it may be down at the next start.
     public Optional<ConcordException.OpenFailed> refusal(DataDirectory directory) {
         return Optional.ofNullable(finding.get())
                 .map(this::withRisk)
@@ -228,8 +229,9 @@ public final class Witness {
                 });
     }
 
-    /// Copies that are a majority acknowledge writes which no witness has. A copy cannot always
-    /// tell that it was one of them, so it is kept unless it is known to be dispensable.
+    /// Adds a warning that this directory may hold unique writes. Stale copies that form a majority
+    /// acknowledge writes which no other member has. A copy cannot always tell that it was one of
+    /// them, so it is kept unless it is known to be dispensable.
     private String withRisk(String why) {
         if (why.contains(RepairAdvice.ONLY_COPY)) {
             return why;

@@ -155,8 +155,9 @@ loop.execute(() -> commit(append));
         }
     }
 
-    /// Only a majority with a wrong disk elects such a leader (Raft paper, §5.4.3). Ratis would
-    /// replace the entry, which may be the last copy of a write.
+    /// Whether the leader's log conflicts with a committed entry. Only a majority with a wrong disk
+    /// elects such a leader (Raft paper, §5.4.3). Ratis would replace the entry, which may be the
+    /// last copy of a write.
     private boolean contradictsCommit(Append append) {
         long known = committed.getAsLong();
         TermIndex previous = append.previous();
@@ -177,8 +178,8 @@ loop.execute(() -> commit(append));
         return differs;
     }
 
-    /// Ratis reports entries as written before their sync if they are resent, or if they have the
-    /// indexes of truncated ones.
+    /// Whether the reply acknowledges only synced entries. Ratis reports entries as written before
+    /// their sync if they are resent, or if they have the indexes of truncated ones.
     private boolean isSynced(AppendReply reply) {
         return reply.match() <= log().getFlushIndex();
     }

@@ -18,7 +18,7 @@ final class AppendStreams {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
-    /// Longer than the members of a cluster need to stop one after another.
+    /// The silence before a warning. It outlasts the stop of all members, one after another.
     private static final long WARN_AFTER_MILLIS = 5_000;
 
     private final FrameTransport.Parts parts;

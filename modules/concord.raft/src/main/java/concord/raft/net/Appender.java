@@ -58,10 +58,10 @@ final class Appender extends LogAppenderBase {
     private final AppendStreams streams;
     private long callId;
 
-    /// The last request that told the follower to stay passive.
+    /// The last request that told the follower to take no part in elections.
     private long lastPassiveCall = Append.NOTICE;
 
-    /// A refusal of an earlier request is out of date.
+    /// The first request since `nextIndex` was reset. Rejections of earlier ones are ignored.
     private long firstValidCall;
 
     /// Whether only heartbeats are sent until the follower answers.
@@ -218,7 +218,7 @@ final class Appender extends LogAppenderBase {
         return next > begunAt ? TermIndex.valueOf(term, next - 1) : getPrevious(next);
     }
 
-    /// Runs on the appender's thread.
+    /// Reads old entries from disk, or sends a snapshot. Runs on the appender's thread.
     private void catchUp(long next, long last, Endpoint to) {
         Runnable then;
         try {
@@ -269,8 +269,8 @@ final class Appender extends LogAppenderBase {
         getFollower().increaseNextIndex(excerpt.last() + 1);
     }
 
-    /// Throws if this member has left its term. What was read from the log before is therefore this
-    /// leader's.
+    /// Builds a request, or throws if this member has left its term. That check proves that the
+    /// entries, which were read before it, come from this leader's log.
     private Append request(List<LogEntryProto> sent, @Nullable TermIndex previous, long id) {
         long commit =
                 Math.min(
@@ -279,7 +279,8 @@ final class Appender extends LogAppenderBase {
         if (!isInTerm()) {
             throw new IllegalStateException("this member has left term " + term);
         }
-        // A new learner must not act on old configurations, which may name a predecessor.
+        // A new learner must not act on old configurations: they may have an earlier member of its
+        // name.
         boolean isPassive = getFollower().getMatchIndex() < begunAt && isLearner();
         if (isPassive) {
             lastPassiveCall = id;
@@ -339,7 +340,8 @@ streams.close();
         }
     }
 
-    /// Names the follower's last entry, so that it reports a gap, unless more are on their way.
+    /// Sends a heartbeat. Unless entries are in flight, it names the entry before `nextIndex`, so
+    /// that the follower reports a gap.
     private void sendHeartbeat() {
         getFollower().updateLastRpcSendTime(true);
         resetHeartbeatTrigger();

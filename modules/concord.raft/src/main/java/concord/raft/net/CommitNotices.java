@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 /// Decides when a follower is sent a notice of the commit index (ADR 25). Used by one thread.
 ///
 /// A follower whose callers wait for a commit is notified at once, and of the next few too, since a
-/// waiter for a lock waits for another's write. So are the others, except in a stream of entries:
-/// the next one then carries the commit, or a notice 10 ms after the last acknowledgement.
+/// waiter for a lock waits for another's write. Other followers are notified at once too, unless
+/// entries follow in quick succession. The next append then carries the commit index, or a notice
+/// does 10 ms after the last acknowledgement.
 final class CommitNotices {
 
     static final long STREAM_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -22,7 +22,7 @@ final class FastPath {
 
     private FastPath() {}
 
-    /// The caller keeps other requests out meanwhile.
+    /// Appends the entries if the fast path applies. The caller keeps other requests out meanwhile.
     ///
     /// @return completes when the entries are written; null if nothing was done
     static @Nullable CompletableFuture<Long> take(
@@ -61,12 +61,13 @@ final class FastPath {
                 && member.getRaftConf().getLogEntryIndex() <= last.getIndex();
     }
 
-    /// Raft paper, §5.1.
+    /// Whether the append is from the known leader of the current term (Raft paper, §5.1).
     private static boolean follows(DivisionInfo member, RaftPeerId leader, Append append) {
         return member.getCurrentTerm() == append.term() && leader.equals(member.getLeaderId());
     }
 
-    /// The whole log is then a part of the leader's (§5.3), and the term is on the disk.
+    /// Whether the last entry has the leader's term. The whole log is then a prefix of the leader's
+    /// (§5.3), and the term is on the disk.
     private static boolean isOfLeader(TermIndex last, Append append) {
         return last.getTerm() == append.term();
     }

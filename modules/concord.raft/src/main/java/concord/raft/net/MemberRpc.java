@@ -46,7 +46,7 @@ final class MemberRpc implements RaftServerRpc {
         peers.forEach(each -> Peer.of(each).ifPresent(parts.addresses()::configured));
     }
 
-    /// A leader tells a candidate that it does not know to shut down.
+    /// Asks for a vote. A leader tells an unknown candidate to shut down; `dismissed` decides.
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         RequestVoteReplyProto reply =
@@ -57,8 +57,9 @@ final class MemberRpc implements RaftServerRpc {
                 : reply;
     }
 
-    /// The reply is often lost, because a leader that hands over closes at once. Ratis would log
-    /// that with a stack trace, although only the election counts.
+    /// Tells the successor to start an election (TimeoutNow). The reply is often lost, because a
+    /// leader that hands over closes at once. Ratis would log that with a stack trace, although
+    /// only the election counts.
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(
             StartLeaderElectionRequestProto request) {

@@ -76,7 +76,7 @@ final class Pacer {
         notices.entriesSent(commit, now);
     }
 
-    /// If time is left, this has the appender ask again afterwards.
+    /// Whether the time is up. If not, it has the appender ask again when it is.
     private boolean isDue(long leftNanos) {
         if (leftNanos > 0 && !isAdvanceScheduled) {
             loop.schedule(

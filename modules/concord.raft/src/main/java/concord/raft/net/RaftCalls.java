@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves the streams of Raft: appends, snapshots and votes.
 ///
-/// It refuses a stream that is meant for another member or another directory, or that a copy opens
-/// or receives. Addresses are reused when machines are replaced, and names when members are
-/// rebuilt; the leader would count one disk for another.
+/// It refuses a stream that is meant for another member or another directory, or that has a stale
+/// copy of a directory at either end. Addresses are reused when machines are replaced, and names
+/// when members are rebuilt; the leader would count one disk for another.
 ///
 /// It takes the requests of all streams one at a time. A follower checks an append's term first and
 /// writes its entries later, and Ratis holds no lock in between. A vote for a new leader and that
@@ -58,7 +58,7 @@ public final class RaftCalls {
         server = ratis;
     }
 
-    /// Ratis stores terms, votes and snapshots while it handles a request.
+    /// The progress of the requests, during which Ratis stores terms, votes and snapshots.
     public Progress progress() {
         return new Progress(begun.get(), lock.isLocked());
     }
@@ -83,7 +83,7 @@ public final class RaftCalls {
         return new Guarded(stream, opening, receiver);
     }
 
-    /// A transfer of leadership begins an election without a timeout.
+    /// Starts an election at once, for a transfer of leadership (TimeoutNow).
     private static byte[] stand(RaftServer ratis, RaftOpening opening, byte[] message)
             throws IOException {
         assert ConfigurationHooks.actsOnNewest(ratis.getDivision(opening.group()))
@@ -92,7 +92,7 @@ public final class RaftCalls {
                 .toByteArray();
     }
 
-    /// A hanging disk keeps the lock, and each caller's next attempt would park another thread.
+    /// Takes the lock, with a timeout: while a disk hangs, each retry would park another thread.
     private void awaitTurn() throws IOException {
         try {
             if (!lock.tryLock(TURN_SECONDS, TimeUnit.SECONDS)) {

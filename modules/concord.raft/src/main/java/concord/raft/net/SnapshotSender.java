@@ -56,7 +56,8 @@ final class SnapshotSender {
 
     private void transfer(SnapshotInfo snapshot, Connection connection, Request opening)
             throws IOException, InterruptedException {
-        // It is committed, and no older than the snapshot. Ratis would send the newest one.
+        // The applied configuration is committed, and no older than the snapshot. Ratis would send
+        // the newest one.
         LogEntryProto configuration =
                 StoredMembership.entry(
                         leader.getServer().getRaftStorage().getStorageDir().getRoot().toPath());

@@ -50,7 +50,7 @@ public final class ReadBarrier implements AutoCloseable {
         /// The voters of each configuration whose majority is required.
         List<Electorate> electorates();
 
-        /// Whether an answer that names this run is from the member that the cluster means.
+        /// Whether an answer is from that member's recorded directory and its last known start.
         boolean recognises(String member, String run);
     }
 

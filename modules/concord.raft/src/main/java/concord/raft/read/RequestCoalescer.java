@@ -21,10 +21,10 @@ final class RequestCoalescer<T> {
         Runnable schedule(Runnable task, long nanos);
     }
 
-    /// A round is shorter than the way of an answer to its client and back.
+    /// The wait for returning callers, in rounds. A client's round trip takes longer than one.
     private static final int ROUNDS_PER_WAIT = 2;
 
-    /// Many callers also take time to be answered.
+    /// The additional wait for each caller, since answering many takes time.
     private static final long NANOS_PER_CALLER = 60_000;
 
     private final Supplier<CompletableFuture<T>> question;

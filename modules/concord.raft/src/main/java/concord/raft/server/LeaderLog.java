@@ -56,7 +56,8 @@ final class LeaderLog {
         return index;
     }
 
-    /// Members resend what is not committed in time, so a slow majority would fill the leader.
+    /// Throws if too much is uncommitted. Members resend what is not committed in time, so a slow
+    /// majority would fill the leader's memory.
     private void requireRoom(long term, long committed, int bytes) {
         while (!uncommitted.isEmpty()
                 && (term != lastTerm || uncommitted.element().index <= committed)) {

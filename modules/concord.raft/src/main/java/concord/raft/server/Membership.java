@@ -107,8 +107,8 @@ public record Membership(
         return with(metadata.seating(metadata.seats().stream().filter(it -> !it.isSameAs(seat))));
     }
 
-    /// Drops a seat that is left, a reservation of an address that is taken, and a move that is
-    /// made.
+    /// Drops a seat whose member has left, or a vacant one whose address is now in use. Clears a
+    /// seat's new address once its member has moved.
     private Optional<Seat> updated(Seat seat, Membership from) {
         if (seat.isVacant()) {
             return Optional.of(seat)
@@ -130,7 +130,7 @@ public record Membership(
         return peers.stream().filter(peer -> !name(peer).equals(id)).toList();
     }
 
-    /// A copy with another metadata.
+    /// A copy with other metadata.
     public Membership with(MembershipMetadata next) {
         return new Membership(voters, learners, next);
     }

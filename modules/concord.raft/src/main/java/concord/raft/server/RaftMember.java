@@ -203,7 +203,7 @@ public final class RaftMember {
                                 && it.getLogEntryIndex() <= committedIndex());
     }
 
-    /// Whether this member is a voter in such a configuration.
+    /// Whether the configuration is [#settled], and this member is a voter in it.
     public boolean isSettled() {
         return settled().filter(it -> it.getPeer(peerId) != null).isPresent();
     }

@@ -29,7 +29,7 @@ public final class RatisConfiguration {
     /// The headroom of a message, above its payload.
     private static final int MESSAGE_OVERHEAD_BYTES = 2 << 20;
 
-    /// Two are in flight, and on a slow link heartbeats may queue behind them.
+    /// Chunks are small: two are in flight, and on a slow link heartbeats may queue behind them.
     private static final long SNAPSHOT_CHUNK_BYTES = 1L << 20;
 
     /// The chunks of 0.4.0.

@@ -36,7 +36,8 @@ final class CallerThreads {
                 && hasStack();
     }
 
-    /// A stack overflow in the middle of an entry would stop the member, so it is provoked first.
+    /// Whether the thread has enough stack. An overflow in the middle of an entry would stop the
+    /// member, so this provokes it beforehand.
     private static boolean hasStack() {
         try {
             return descend(PROBE_FRAMES, 1, 1, 1, 1, 1, 1, 1) != 0;
