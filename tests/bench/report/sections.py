@@ -2,9 +2,7 @@
 import collections
 import json
 import math
-import os
 import statistics
-import subprocess
 
 from environment import etcd as etcd_version, jar
 from page import count, micros, millis, plot, rate, ratio, table
@@ -32,25 +30,14 @@ def ratio_and_range(ratios):
     return ratio(statistics.median(ratios)), f"{min(ratios):.2f} to {max(ratios):.2f}"
 
 
-def baseline():
-    """The target of the checkout that takes turns with this one, and its title."""
-    root = os.environ.get("BENCH_BASELINE")
-    if not root:
-        return {}
-    commit = subprocess.check_output(["git", "-C", root, "rev-parse", "--short=8", "HEAD"], text=True).strip()
-    return {root: f"Concord at `{commit}`"}
-
-
-def beside(out, figures, targets):
-    """Compares this build with other targets. A figure is its load, label, field and format."""
+def with_secret(out, figures):
+    """Compares Concord with and without a cluster secret. A figure is its load, label, field and format."""
     rows = []
     for load, label, field, text in figures:
-        ours = out.values(field, load=load, target="concord")
-        rows.append([label])
-        for target in targets:
-            theirs = out.values(field, load=load, target=target)
-            rows[-1] += [text(statistics.median(theirs)), ratio(statistics.median(a / b for a, b in zip(ours, theirs)))]
-    return table(["Load", *(cell for title in targets.values() for cell in (title, "The table above to this"))], rows)
+        plain, secret = (out.values(field, load=load, target=target) for target in ("concord", "secret"))
+        ratios = [one / other for one, other in zip(plain, secret)]
+        rows.append([label, text(statistics.median(secret)), ratio(statistics.median(ratios))])
+    return table(["Load", "Concord with a cluster secret", "Without secret ÷ with secret"], rows)
 
 
 def timing(run, seconds, warmup):
@@ -93,8 +80,7 @@ def application(run):
     rows += [[label, *(text(out.median(field, target=target)) for target in targets), "", ""]
              for _, label, field, text in figures[2:]]
     header = ["Load", *targets.values(), "Ratio to the faster", "Ratio in the rounds"]
-    variants = beside(out, figures, {"secret": "Concord with a cluster secret"} | baseline())
-    return f"{table(header, rows)}\n\n{variants}\n\nMedians of {many} rounds, each on new clusters."
+    return f"{table(header, rows)}\n\n{with_secret(out, figures)}\n\nMedians of {many} rounds, each on new clusters."
 
 
 @section()
@@ -147,7 +133,6 @@ def light(run):
                  for delay, place in {"0ms": "none", "2ms": "2 ms"}.items() for puts in (100, 1000)]
     return "\n\n".join([
         table(["Load", "Concord", etcd_version(), "Ratio", "Ratio in the rounds"], rows),
-        *([beside(closed, figures, baseline())] if baseline() else []),
         table(["Fixed rate", "Delay", "Concord's p50", "etcd's p50", "Concord's p99", "etcd's p99"], latencies, labels=2),
         f"Medians of {many} rounds ({few} at a fixed rate), each on new clusters."])
 
