@@ -129,7 +129,8 @@ final class ClusterMode implements RaftMode {
         if (!parts.receiver.isFollowing()
                 && raft.configuration()
                         .map(RaftConfiguration::getLogEntryIndex)
-                        .filter(it -> parts.participant.followsJoin(Math.min(it, raft.syncedIndex())))
+                        .filter(it ->
+                                parts.participant.followsJoin(Math.min(it, raft.syncedIndex())))
                         .isPresent()) {
             raft.activate();
         }
@@ -145,10 +146,12 @@ final class ClusterMode implements RaftMode {
     @Override
     public void elected() {
         if (raft.leads().isPresent()) {
-            assert !parts.participant.precedesJoin(raft.configuration().orElseThrow().getLogEntryIndex())
+            assert !parts.participant.precedesJoin(
+                            raft.configuration().orElseThrow().getLogEntryIndex())
                     : "a leader has every committed entry (Raft paper, §5.4.1)";
             var unused =
-                    parts.clock.learnTime()
+                    parts.clock
+                            .learnTime()
                             .thenRun(() -> context.lead(engine.clock))
                             .thenRun(this::changed);
         }
@@ -196,7 +199,8 @@ final class ClusterMode implements RaftMode {
         if (parts.status.requester().isRemoved()) {
             return Optional.of(parts.removal.failure(context.name()));
         }
-        return parts.status.announcer()
+        return parts.status
+                .announcer()
                 .duplicate()
                 .or(() -> parts.witness.refusal(engine.directory))
                 .or(() ->

@@ -80,8 +80,9 @@ final class ClusterParts {
     final StalledLeader stalledLeader;
     final Removal removal;
     final RemovalDetector removalDetector;
+
     ClusterParts(Settings settings, EngineParts engine, Lifecycle life) throws IOException {
-this.life = life;
+        this.life = life;
         this.engine = engine;
         this.settings = settings;
         this.rounds = new ClusterRounds(engine::wakeMaintenance);
@@ -106,13 +107,15 @@ this.life = life;
             directory.createGroup(known.get(), participant.founders(known.get().toString()));
         }
 
-
         Addresses addresses = new Addresses();
         links.whenBroken(rounds::wake);
         links.tolerate(settings.get(ClusterSettings.ELECTION_TIMEOUT).multipliedBy(2));
         receiver =
                 new AppendReceiver(
-                        engine.identity::index, this::contradicted, links.loop(), engine::wakeMaintenance);
+                        engine.identity::index,
+                        this::contradicted,
+                        links.loop(),
+                        engine::wakeMaintenance);
         var snapshots = new SnapshotReceiver(directory.raft(), DiskReserve.of(settings));
         calls = new RaftCalls(this::objection, receiver, snapshots, rounds::wake);
         FrameTransport.Parts transport = transport(addresses);
@@ -124,7 +127,6 @@ this.life = life;
             discovery.close();
             throw e;
         }
-
 
         context = new ClusterContext(settings, self, raft, links, addresses);
         log = new ClusterLog(engine, raft, participant);
@@ -138,7 +140,8 @@ this.life = life;
         var controller = new MembershipController(settings, context, health, newcomers, requests);
         Duration interval = settings.get(RaftSettings.CHECK_INTERVAL);
         var states =
-                new StateComparison(context, engine.check, engine.common, engine.observer, interval);
+                new StateComparison(
+                        context, engine.check, engine.common, engine.observer, interval);
         cluster = new RaftCluster(context, health, controller, states);
         stalledLeader = new StalledLeader(context, health, engine.watchdog);
         removalDetector =
@@ -186,10 +189,9 @@ this.life = life;
                         settings.get(ClusterSettings.PORT),
                         this::service,
                         engine.surroundings.wire());
-        return
-                new FrameTransport.Parts(
-                        links, port, calls, addresses, followers, this::opening, this::dismissed);
-}
+        return new FrameTransport.Parts(
+                links, port, calls, addresses, followers, this::opening, this::dismissed);
+    }
 
     // The following are called back by parts that must be created before their targets.
 
@@ -220,5 +222,4 @@ this.life = life;
         removal.dismissed();
         return !engine.hasAutopilot;
     }
-
 }

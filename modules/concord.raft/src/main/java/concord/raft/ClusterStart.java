@@ -74,11 +74,7 @@ final class ClusterStart {
     /// Starts Ratis, and blocks until this member has formed, joined or resumed a cluster.
     ///
     /// @param applied gets the stored configuration
-    void enter(
-            
-            LogEnd end,
-            Optional<RaftConfiguration> newest,
-            Consumer<RaftConfiguration> applied)
+    void enter(LogEnd end, Optional<RaftConfiguration> newest, Consumer<RaftConfiguration> applied)
             throws IOException {
         Optional<ClusterId> known = directory.cluster();
         ClusterId cluster;
@@ -146,7 +142,9 @@ final class ClusterStart {
         directory.join(joined);
         directory.createGroup(joined, outcome.members());
         for (Peer founder : outcome.members()) {
-            parts.bootstrap.reportedBy(founder).ifPresent(it -> engine.common.heard(founder.id(), it));
+            parts.bootstrap
+                    .reportedBy(founder)
+                    .ifPresent(it -> engine.common.heard(founder.id(), it));
         }
         LOG.log(
                 System.Logger.Level.INFO,
@@ -193,7 +191,10 @@ final class ClusterStart {
         try {
             catchUp().get(50, TimeUnit.MILLISECONDS);
             // This member may be elected at any moment, and then needs the log time.
-            parts.status.otherLeader().map(parts.clock::askClock).ifPresent(CompletableFuture::join);
+            parts.status
+                    .otherLeader()
+                    .map(parts.clock::askClock)
+                    .ifPresent(CompletableFuture::join);
             if (parts.status.announcer().isKnown() && context.isMember()) {
                 if (!awaitsVote()) {
                     return true;

@@ -51,8 +51,11 @@ final class Maintenance implements Executor, AutoCloseable {
     /// @return whether the member is at rest
     private boolean maintain() {
         try {
-            parts.committer.completion().expire(
-                    System.nanoTime(), parts.mode().noLeaderReason().orElse(Leadership.NO_LEADER));
+            parts.committer
+                    .completion()
+                    .expire(
+                            System.nanoTime(),
+                            parts.mode().noLeaderReason().orElse(Leadership.NO_LEADER));
             if (parts.failStop.isRunning()) {
                 parts.mode().maintain();
                 parts.mode()

@@ -240,7 +240,9 @@ final class PeerRequestHandler implements PeerService {
                         : new Reply.NotLeader();
             }
             case Message.ToLeader request -> {
-                return parts.life.hasEntered() ? parts.cluster.answer(request) : new Reply.NotLeader();
+                return parts.life.hasEntered()
+                        ? parts.cluster.answer(request)
+                        : new Reply.NotLeader();
             }
         }
         return new Reply.Received();

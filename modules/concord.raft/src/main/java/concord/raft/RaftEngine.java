@@ -75,7 +75,8 @@ final class RaftEngine implements Engine, Seating, Surviving {
             Machine machine,
             Observer observer,
             Surroundings surroundings,
-            DataDirectory directory, Lifecycle life)
+            DataDirectory directory,
+            Lifecycle life)
             throws IOException {
         this.parts =
                 new EngineParts(
@@ -272,7 +273,9 @@ final class RaftEngine implements Engine, Seating, Surviving {
         Settings networked = StoredCluster.networked(parts.settings, Optional.empty());
         ClusterMode cluster;
         try {
-            cluster = new ClusterMode(new ClusterParts(networked, parts, new Lifecycle(parts.observer)));
+            cluster =
+                    new ClusterMode(
+                            new ClusterParts(networked, parts, new Lifecycle(parts.observer)));
         } catch (IOException e) {
             throw new CompletionException(e);
         }

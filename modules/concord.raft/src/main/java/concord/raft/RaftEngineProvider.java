@@ -74,8 +74,8 @@ public final class RaftEngineProvider implements EngineProvider {
         DataDirectory directory = DataDirectory.lock(settings.get(Settings.DATA_DIR));
         @Nullable RaftEngine engine = null;
         try {
-Lifecycle life = new Lifecycle(observer);
-life.advance(Lifecycle.Phase.CHECKING_FILES);
+            Lifecycle life = new Lifecycle(observer);
+            life.advance(Lifecycle.Phase.CHECKING_FILES);
             DirectoryState state = DirectoryState.read(directory);
             Verdict.Open found = directory.open(verdict(state, settings), observer);
             directory.sync(found.end());
@@ -89,7 +89,9 @@ life.advance(Lifecycle.Phase.CHECKING_FILES);
                                     settings.get(Settings.STORE_MAX_BYTES)),
                             machine,
                             observer,
-                            surroundings, directory, life);
+                            surroundings,
+                            directory,
+                            life);
             engine.start(found);
             return engine;
         } catch (IOException | RuntimeException e) {

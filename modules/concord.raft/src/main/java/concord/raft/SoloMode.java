@@ -61,7 +61,7 @@ final class SoloMode implements RaftMode {
     private long nextProgress = System.nanoTime() + PROGRESS_NANOS;
 
     SoloMode(Settings settings, EngineParts parts, Lifecycle life) throws IOException {
-this.life = life;
+        this.life = life;
         this.parts = parts;
         this.machine = parts.logMachine;
 
@@ -155,7 +155,7 @@ this.life = life;
         parts.clock.lead(log.term());
         machine.lastOrigin(self.id()).ifPresent(last -> beginSession(last.session()));
         parts.committer.connect(started);
-life.advance(Phase.SERVING);
+        life.advance(Phase.SERVING);
         parts.observer.on(new Event.LeaderChanged(self.id(), self.id(), log.term()));
     }
 
@@ -241,7 +241,7 @@ life.advance(Phase.SERVING);
 
     @Override
     public synchronized void close() {
-life.advance(Phase.CLOSED);
+        life.advance(Phase.CLOSED);
         SoloWriter now = writer;
         try {
             if (now != null) {

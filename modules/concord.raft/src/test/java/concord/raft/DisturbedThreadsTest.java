@@ -106,7 +106,16 @@ class DisturbedThreadsTest {
     private static LogAppender appender(TestCluster cluster) {
         Concord leader = cluster.awaitLeader();
         cluster.awaitApplied();
-        var all = (Map<?, ?>) field(leader, "member", "engine", "mode", "parts", "followers", "appenders");
+        var all =
+                (Map<?, ?>)
+                        field(
+                                leader,
+                                "member",
+                                "engine",
+                                "mode",
+                                "parts",
+                                "followers",
+                                "appenders");
         return (LogAppender) all.values().iterator().next();
     }
 

@@ -20,15 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LifecycleTest {
 
     private final List<String> heard = new CopyOnWriteArrayList<>();
-    private final Observer observer = new Observer() {
-        @Override
-        public void on(Event event) {}
+    private final Observer observer =
+            new Observer() {
+                @Override
+                public void on(Event event) {}
 
-        @Override
-        public void phaseChanged(String description) {
-            heard.add(description);
-        }
-    };
+                @Override
+                public void phaseChanged(String description) {
+                    heard.add(description);
+                }
+            };
 
     @ParameterizedTest
     @CsvSource({
@@ -39,7 +40,11 @@ class LifecycleTest {
         Durable member = new Durable(directory, owner);
         member.open().close();
         Concord.open(member.settings(), List.of(observer)).close();
-        assertEquals(Stream.of(phases.split(" ", -1)).map(it -> Phase.valueOf(it).description()).toList(), heard);
+        assertEquals(
+                Stream.of(phases.split(" ", -1))
+                        .map(it -> Phase.valueOf(it).description())
+                        .toList(),
+                heard);
     }
 
     @Test

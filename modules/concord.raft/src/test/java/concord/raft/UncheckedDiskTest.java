@@ -42,7 +42,9 @@ class UncheckedDiskTest {
                                 Capabilities.UNREPORTED,
                                 new Tally(1),
                                 _ -> {},
-                                Surroundings.REAL, directory, new Lifecycle(_ -> {}));
+                                Surroundings.REAL,
+                                directory,
+                                new Lifecycle(_ -> {}));
                 var links = new Links("asker", () -> "", null, 1 << 20)) {
             // Unlike RaftEngine.start, this leaves the maintenance off.
             var mode = (RaftMode) Hidden.field(engine, "mode");
@@ -53,7 +55,8 @@ class UncheckedDiskTest {
                     Handshake.ask(links, address, Duration.ofSeconds(20)).join().health().problem();
 
             assertTrue(problem.contains("limits.disk-reserve"), problem);
-            assertFalse(((PeerService) Hidden.field(mode, "parts", "service")).isQuick(PeerCall.HELLO));
+            assertFalse(
+                    ((PeerService) Hidden.field(mode, "parts", "service")).isQuick(PeerCall.HELLO));
         }
     }
 }

@@ -90,7 +90,8 @@ public final class Foreground {
         return hook.failed(code);
     }
 
-    private static Optional<String> problem(Server server, CompletableFuture<Server.Started> opened) {
+    private static Optional<String> problem(
+            Server server, CompletableFuture<Server.Started> opened) {
         return opened.isDone()
                 ? opened.join().status().get().problem()
                 : Optional.of(server.phase());

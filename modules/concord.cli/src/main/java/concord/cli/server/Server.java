@@ -104,8 +104,8 @@ public final class Server {
 
     /// What the member is doing, also before it has opened.
     String phase() {
- return phase;
-}
+        return phase;
+    }
 
     /// Whether [#stop] has been called.
     boolean isStopping() {
@@ -122,8 +122,8 @@ public final class Server {
 
         @Override
         public void phaseChanged(String description) {
-phase = description;
-}
+            phase = description;
+        }
 
         @Override
         public Optional<String> problem() {

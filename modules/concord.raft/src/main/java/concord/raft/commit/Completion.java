@@ -29,7 +29,12 @@ public final class Completion {
     private final Backlog backlog;
     private final InFlightBatches inFlight;
 
-    Completion(GroupCommitter committer, Executor completer, ReentrantLock lock, Backlog backlog, InFlightBatches inFlight) {
+    Completion(
+            GroupCommitter committer,
+            Executor completer,
+            ReentrantLock lock,
+            Backlog backlog,
+            InFlightBatches inFlight) {
         this.committer = committer;
         this.completer = completer;
         this.lock = lock;
@@ -64,7 +69,8 @@ public final class Completion {
     private boolean releaseIfAlone(Batch batch) {
         lock.lock();
         try {
-            boolean isAlone = inFlight.size() == 1 && backlog.openCount() == 0 && !backlog.hasSealed();
+            boolean isAlone =
+                    inFlight.size() == 1 && backlog.openCount() == 0 && !backlog.hasSealed();
             if (isAlone) {
                 release(batch);
             }
@@ -75,7 +81,8 @@ public final class Completion {
     }
 
     /// Completes the batch on a standalone member's log thread, if that would otherwise sleep. This
-    /// saves two wake-ups. The lock keeps later batches, whose syncs may hang, from being queued first.
+    /// saves two wake-ups. The lock keeps later batches, whose syncs may hang, from being queued
+    /// first.
     private boolean completeOnLogThread(Batch batch) {
         GroupCommitter.DirectConnection log = committer.direct();
         if (log == null || !isAwaited(batch)) {
@@ -83,7 +90,9 @@ public final class Completion {
         }
         lock.lock();
         try {
-            return inFlight.size() == 1 && log.equals(committer.direct()) && log.offer(() -> complete(batch, Completion::completeSafely));
+            return inFlight.size() == 1
+                    && log.equals(committer.direct())
+                    && log.offer(() -> complete(batch, Completion::completeSafely));
         } finally {
             lock.unlock();
         }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// the same order and with the same sequence numbers, and the state machine applies each exactly
 /// once.
 ///
-/// Only one thread submits at a time, so that log order equals proposal order. [Completion] answers the callers.
+/// Only one thread submits at a time, so that log order equals proposal order. [Completion] answers
+/// the callers.
 public final class GroupCommitter {
 
     /// The capacity of a batch. A larger proposal gets a batch of its own.
@@ -99,7 +100,9 @@ public final class GroupCommitter {
             backlog.add(proposal, length);
             if (expected > 0 && backlog.openCount() >= expected) {
                 gathered.signalAll();
-            } else if (isAlone() && connection instanceof DirectConnection to && to.acceptsDirect(proposal)) {
+            } else if (isAlone()
+                    && connection instanceof DirectConnection to
+                    && to.acceptsDirect(proposal)) {
                 backlog.seal();
                 send(Objects.requireNonNull(next()), to::commit);
             }
@@ -139,7 +142,7 @@ public final class GroupCommitter {
     }
 
     private @Nullable Batch next() {
-        
+
         Batch again = inFlight.nextToResend();
         if (again != null) {
             return again;
@@ -175,7 +178,11 @@ public final class GroupCommitter {
         lock.lock();
         try {
             connection = to;
-            inFlight.restart(); sendReady(); } finally { lock.unlock(); }
+            inFlight.restart();
+            sendReady();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Stops sending until the next [#connect].
@@ -236,7 +243,8 @@ public final class GroupCommitter {
             long nanos = linger.begin(round);
             if (nanos > 0) {
                 gather(answered + queued, nanos);
-                linger.ended(answered, inFlight.isEmpty() ? backlog.openCount() - queued : answered);
+                linger.ended(
+                        answered, inFlight.isEmpty() ? backlog.openCount() - queued : answered);
             }
         }
         sendReady();

@@ -209,9 +209,9 @@ public final class Snapshots {
     /// applied concurrently.
     public void make(TermIndex at) {
         if (!writing && !writer.isShutdown()) {
+            Image image = machine.capture();
             logBytes = 0;
             writing = true;
-            Image image = machine.capture();
             writer.execute(() -> write(image, at));
         }
     }

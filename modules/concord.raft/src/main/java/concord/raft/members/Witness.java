@@ -74,7 +74,11 @@ public final class Witness {
 
     /// What this member says when it opens a Raft stream to another.
     public RaftOpening opening(String member) {
-        return new RaftOpening(context.self().id(), context.raft().cluster(), member, introduceTo(member).encoded());
+        return new RaftOpening(
+                context.self().id(),
+                context.raft().cluster(),
+                member,
+                introduceTo(member).encoded());
     }
 
     /// Like [#objection], but first checks that the stream is meant for this member and cluster.

@@ -35,7 +35,10 @@ public final class AppendReceiver {
     /// @param loop the network thread
     /// @param wakeMaintenance called when entries are written
     public AppendReceiver(
-            LongSupplier committed, LongConsumer contradicted, Executor loop, Runnable wakeMaintenance) {
+            LongSupplier committed,
+            LongConsumer contradicted,
+            Executor loop,
+            Runnable wakeMaintenance) {
         this.loop = loop;
         this.wakeMaintenance = wakeMaintenance;
         this.committed = committed;
@@ -69,7 +72,8 @@ public final class AppendReceiver {
             this.leader = leader;
         }
 
-        /// Runs on the network thread, so it declines during an election, when the server's lock may be held across an fsync.
+        /// Runs on the network thread, so it declines during an election, when the server's lock
+        /// may be held across an fsync.
         @Override
         public boolean receiveQuickly(byte[] message) throws IOException {
             return isFollowing() && takesFastPath(Append.read(message));
@@ -121,7 +125,7 @@ public final class AppendReceiver {
                     null);
             if (match >= 0 && known < append.commit()) {
                 // The commit index was capped at the synced index, so it can advance now.
-loop.execute(() -> commit(append));
+                loop.execute(() -> commit(append));
             }
         }
 

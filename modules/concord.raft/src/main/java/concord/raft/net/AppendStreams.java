@@ -6,7 +6,6 @@ import concord.raft.peer.Endpoint;
 import concord.raft.wire.Append;
 import concord.raft.wire.PeerCall;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,11 @@ final class AppendStreams {
 
     /// @param replied gets the replies of both streams
     /// @param entriesLost called when the stream of entries fails
-    AppendStreams(FrameTransport.Parts parts, RaftPeerId follower, Consumer<byte[]> replied, Consumer<Throwable> entriesLost) {
+    AppendStreams(
+            FrameTransport.Parts parts,
+            RaftPeerId follower,
+            Consumer<byte[]> replied,
+            Consumer<Throwable> entriesLost) {
         this.parts = parts;
         this.follower = follower;
         this.replied = replied;

@@ -40,7 +40,7 @@ final class Appender extends LogAppenderBase {
 
     private final BlockingQueue<Runnable> slowWork = new LinkedBlockingQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean(true); // until it runs
-    
+
     private volatile boolean isActive;
     private volatile boolean hasEnded;
 
@@ -128,8 +128,7 @@ final class Appender extends LogAppenderBase {
 
     /// Records that callers on the follower wait until it knows that this index is committed.
     void markAwaited(long index) {
-        if (pacer.await(index)
-                && index <= getRaftLog().getLastCommittedIndex()) {
+        if (pacer.await(index) && index <= getRaftLog().getLastCommittedIndex()) {
             notifyLogAppender();
         }
     }
@@ -332,8 +331,8 @@ final class Appender extends LogAppenderBase {
     }
 
     private void checkEntries() {
-if (streams.hasMoved()) {
-streams.close();
+        if (streams.hasMoved()) {
+            streams.close();
             resend("it has moved");
         } else if (inFlight.isOverdue(System.nanoTime(), streams.isCarrying())) {
             resend("entries were not acknowledged");

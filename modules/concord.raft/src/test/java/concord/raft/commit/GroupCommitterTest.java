@@ -137,10 +137,13 @@ class GroupCommitterTest {
     void anExpiredProposalFailsEvenIfTheQueueNeverMoves() {
         TextProposal inFlight = propose("a");
         TextProposal waiting = propose("b");
-        committer.completion().expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
+        committer
+                .completion()
+                .expire(System.nanoTime() + Duration.ofSeconds(1).toNanos(), "there is no leader");
         assertTrue(inFlight.isDone() == false && waiting.isDone() == false);
-        committer.completion().expire(
-                System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
+        committer
+                .completion()
+                .expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertTrue(inFlight.failureMessage().contains("may or may not"), inFlight.failureMessage());
         assertTrue(
                 waiting.failureMessage().contains("nothing of this one was written"),

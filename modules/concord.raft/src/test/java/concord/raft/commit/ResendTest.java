@@ -184,8 +184,9 @@ class ResendTest {
     void withoutALineAProposalWaitsAndItsEndSaysThatNothingWasWritten() {
         committer.disconnect();
         TextProposal late = propose("late");
-        committer.completion().expire(
-                System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
+        committer
+                .completion()
+                .expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertEquals("there is no leader, for 10000 ms; nothing was written", late.failure());
         TextProposal inTime = propose("in time");
         reconnect();
@@ -204,8 +205,9 @@ class ResendTest {
             committer.propose(other, 0);
             patient.add(other);
         }
-        committer.completion().expire(
-                System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
+        committer
+                .completion()
+                .expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         assertTrue(late.stream().allMatch(each -> each.answer.isCompletedExceptionally()));
         assertEquals(List.of(1), late.stream().map(each -> each.written).distinct().toList());
         assertEquals(List.of(2), patient.stream().map(each -> each.written).distinct().toList());
@@ -220,7 +222,8 @@ class ResendTest {
         GroupCommitter small = new GroupCommitter(Runnable::run, NODE, SESSION, 100, _ -> {});
         TextProposal late = new TextProposal("x".repeat(60));
         small.propose(late, 0);
-        small.completion().expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
+        small.completion()
+                .expire(System.nanoTime() + Duration.ofSeconds(11).toNanos(), "there is no leader");
         TextProposal next = new TextProposal("y".repeat(60));
         small.propose(next, 0);
         small.connect(line::add);

@@ -71,8 +71,10 @@ class MetricsPageTest {
     void aProbeShowsWhatTheStartWaitsFor() throws Exception {
         try (MetricsPage page = MetricsPage.open("127.0.0.1", 0, metrics).orElseThrow()) {
             page.probes().phaseChanged("this member is checking its files");
-            assertEquals("{\"health\":\"false\",\"reason\":\"this member is checking its files\"}",
-                    send(HttpRequest.newBuilder(URI.create(page.address()).resolve("/readyz"))).body());
+            assertEquals(
+                    "{\"health\":\"false\",\"reason\":\"this member is checking its files\"}",
+                    send(HttpRequest.newBuilder(URI.create(page.address()).resolve("/readyz")))
+                            .body());
         }
     }
 

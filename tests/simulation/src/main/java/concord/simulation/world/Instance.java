@@ -267,7 +267,8 @@ final class Instance implements Observer {
             world.timeline.reach(RareState.STOPPED_WITHOUT_FILES);
         } else if (host.wasTouched && reason.contains("Since it was put back")) {
             stop.complete(host::replaceDisk); // the operator chooses the history of the others
-        } else if (host.wasTouched && (reason.contains("ove data.dir aside") || reason.contains("To keep all data"))) {
+        } else if (host.wasTouched
+                && (reason.contains("ove data.dir aside") || reason.contains("To keep all data"))) {
             stop.complete(() -> refused(reason));
         } else if (reason.contains("was removed from cluster")) {
             stop.complete(() -> {

@@ -198,8 +198,7 @@ public final class Probes {
         }
         boolean isFast = fastPath != null;
         if (run.appendedTerm == append.term() && run.tookFastPath != isFast) {
-            world().timeline
-                    .reach(isFast ? RareState.FAST_PATH_ENTERED : RareState.FAST_PATH_LEFT);
+            world().timeline.reach(isFast ? RareState.FAST_PATH_ENTERED : RareState.FAST_PATH_LEFT);
         } else if (run.tookFastPath && append.term() < server.getInfo().getCurrentTerm()) {
             world().timeline.reach(RareState.FAST_PATH_BARRED_TO_OLD_LEADER);
         }
