@@ -28,7 +28,6 @@ import concord.raft.disk.Verdict;
 import concord.raft.leader.Seats;
 import concord.raft.message.Capabilities;
 import concord.raft.server.RaftMember;
-import concord.raft.solo.SoloCluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -250,7 +249,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
                 return cluster;
             }
             if (!parts.settings.get(ClusterSettings.INITIAL_ONLY)) {
-                throw SoloCluster.alone();
+                throw new ConcordException.InvalidRequest(SoloMode.STANDALONE);
             }
             // On that thread, no caller's interrupt can close a file, and no purge runs meanwhile.
             ClusterMode cluster = CompletableFuture.supplyAsync(this::openPort, maintenance).join();

@@ -6,6 +6,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.facade.ClusterOfOne;
 import concord.core.log.QueuedLogger;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
@@ -25,7 +26,6 @@ import concord.raft.peer.Endpoint;
 import concord.raft.peer.Leadership;
 import concord.raft.peer.Peer;
 import concord.raft.server.RatisConfiguration;
-import concord.raft.solo.SoloCluster;
 import concord.raft.solo.SoloWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs Raft standalone: the member opens no port and is its own majority.
 final class SoloMode implements RaftMode {
+
+    /// The message with which a change of members fails.
+    static final String STANDALONE =
+            "this member is standalone; start it with cluster.members, so that others can join it";
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -76,7 +80,7 @@ final class SoloMode implements RaftMode {
         Optional<ClusterId> known = directory.cluster();
         this.isNew = known.isEmpty();
         this.id = known.orElseGet(ClusterId::random);
-        this.cluster = new SoloCluster(node, settings.get(Settings.CLUSTER_NAME), id.toString());
+        this.cluster = new ClusterOfOne(node, settings.get(Settings.CLUSTER_NAME), id.toString(), STANDALONE);
         if (isNew && settings.get(ClusterSettings.JOIN_ONLY)) {
             throw new ConcordException.OpenFailed(
                     "there is no data in "

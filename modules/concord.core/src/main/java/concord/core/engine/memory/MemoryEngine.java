@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
+import concord.core.facade.ClusterOfOne;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Machine;
@@ -56,7 +57,7 @@ public final class MemoryEngine implements Engine {
         this.clock = clock;
         this.node = settings.get(Settings.NODE_ID);
         this.bounds = MemoryBounds.of(settings);
-        this.cluster = new ClusterOfOne(node, settings.get(Settings.CLUSTER_NAME));
+        this.cluster = new ClusterOfOne(node, settings.get(Settings.CLUSTER_NAME), "memory", "a store in memory has no other members; open a durable one with" + " cluster.members");
     }
 
     @Override

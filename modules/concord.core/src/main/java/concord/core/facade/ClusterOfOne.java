@@ -1,4 +1,4 @@
-package concord.core.engine.memory;
+package concord.core.facade;
 
 import concord.core.Cluster;
 import concord.core.ConcordException;
@@ -7,12 +7,14 @@ import concord.core.Role;
 import java.util.List;
 import java.util.Map;
 
-/// The fixed single-member cluster of an in-memory store.
-record ClusterOfOne(String node, String name) implements Cluster {
+/// The membership API of a store that cannot have other members: in memory, or standalone.
+///
+/// @param refusal the message with which a change of members fails
+public record ClusterOfOne(String node, String name, String clusterId, String refusal) implements Cluster {
 
     @Override
     public Identity identity() {
-        return new Identity(name, "memory");
+        return new Identity(name, clusterId);
     }
 
     @Override
@@ -47,8 +49,7 @@ record ClusterOfOne(String node, String name) implements Cluster {
         return new StateHashes(0, Map.of());
     }
 
-    private static ConcordException alone() {
-        return new ConcordException.InvalidRequest(
-                "a store in memory has no other members; open a durable one with cluster.members");
+    private ConcordException alone() {
+        return new ConcordException.InvalidRequest(refusal);
     }
 }
