@@ -53,6 +53,7 @@ module concord.core {
             concord.audit,
             concord.cli,
             concord.client,
+            concord.console,
             concord.etcd,
             concord.raft;
 

@@ -11,6 +11,7 @@ import concord.core.spi.OperatorPage;
 import concord.core.spi.PeerReport;
 import concord.core.spi.StoreMemory;
 import concord.core.spi.Vitals;
+import concord.core.value.Latencies;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.System.Logger.Level;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps ten minutes of measurements and the latest events, and serves them at `/api/v1/vitals`. An
 /// operator who opens the console after an alert thus sees what led to it.
@@ -74,14 +76,14 @@ final class Recorder implements Observer, OperatorPage {
     /// Ends a sampling interval. Runs on the timer thread only.
     private void sample(Vitals vitals, StoreMemory memory) {
         long now = System.nanoTime();
-        Latencies.Summary traffic = operations.drain();
+        Latencies traffic = operations.drain();
         ObjectNode sample =
                 timestamped()
                         .put("interval_ms", Math.max(1, (now - sampledAtNanos) / 1_000_000))
                         .put("operations", traffic.count())
-                        .put("p50_us", traffic.p50Micros())
-                        .put("p99_us", traffic.p99Micros())
-                        .put("commit_p50_us", commits.drain().p50Micros())
+                        .put("p50_us", micros(traffic, 0.5))
+                        .put("p99_us", micros(traffic, 0.99))
+                        .put("commit_p50_us", micros(commits.drain(), 0.5))
                         .put("keys", vitals.status().keys())
                         .put("store_bytes", memory.heldBytes())
                         .put("store_max_bytes", memory.maxBytes())
@@ -89,6 +91,11 @@ final class Recorder implements Observer, OperatorPage {
         host.measure(sample);
         samples.add(sample);
         sampledAtNanos = now;
+    }
+
+    /// Returns a quantile of at least one microsecond, or null if nothing was recorded.
+    static @Nullable Long micros(Latencies interval, double share) {
+        return interval.count() == 0 ? null : Math.max(1, Math.round(interval.millis(share) * 1e3));
     }
 
     /// Any token may read the events, so causes and paths stay in the log.

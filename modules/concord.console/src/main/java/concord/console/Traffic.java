@@ -6,6 +6,7 @@ import concord.core.spi.OperationCall;
 import concord.core.spi.OperationEnd;
 import concord.core.spi.OperationKind;
 import concord.core.spi.OperationObserver;
+import concord.core.value.Latencies;
 
 /// Times the operations on a member.
 ///

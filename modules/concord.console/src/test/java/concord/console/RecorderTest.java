@@ -2,6 +2,7 @@ package concord.console;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import concord.core.Value;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.core.spi.Surroundings;
+import concord.core.value.Latencies;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -89,10 +91,10 @@ class RecorderTest {
             latencies.record(millis * 1_000_000);
         }
         latencies.record(Long.MAX_VALUE);
-        Latencies.Summary summary = latencies.drain();
+        Latencies summary = latencies.drain();
         assertEquals(1000, summary.count());
-        assertEquals(499_000, requireNonNull(summary.p50Micros()).doubleValue(), 25_000);
-        assertEquals(989_000, requireNonNull(summary.p99Micros()).doubleValue(), 49_500);
-        assertEquals(new Latencies.Summary(0, null, null), latencies.drain());
+        assertEquals(499_000, requireNonNull(Recorder.micros(summary, 0.5)).doubleValue(), 25_000);
+        assertEquals(989_000, requireNonNull(Recorder.micros(summary, 0.99)).doubleValue(), 49_500);
+        assertNull(Recorder.micros(latencies.drain(), 0.5));
     }
 }

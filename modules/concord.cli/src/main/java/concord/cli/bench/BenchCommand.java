@@ -10,6 +10,7 @@ import concord.cli.shell.Table;
 import concord.cli.shell.Terminal;
 import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
+import concord.core.value.Latencies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -112,7 +113,7 @@ public final class BenchCommand {
             removed = remove(load, terminal);
         }
         report(call, load, plan, nanos);
-        long errors = load.reads().errors() + load.writes().errors();
+        long errors = load.reads().errors().sum() + load.writes().errors().sum();
         if (errors == 0) {
             return removed ? ExitCode.OK : ExitCode.FAILED;
         }
@@ -168,11 +169,12 @@ public final class BenchCommand {
         table.print(call.answer()::line);
     }
 
-    private static void row(Table table, String name, Latencies calls, double seconds) {
+    private static void row(Table table, String name, BenchLoad.Tally tally, double seconds) {
+Latencies calls = tally.latencies();
         table.row(
                 name,
                 calls.count(),
-                calls.errors(),
+                tally.errors().sum(),
                 Math.round(calls.count() / seconds) + "/s",
                 shown(calls.millis(0.5)) + "ms",
                 shown(calls.millis(0.9)) + "ms",
@@ -180,11 +182,12 @@ public final class BenchCommand {
                 shown(calls.maxMillis()) + "ms");
     }
 
-    private static void write(JsonGenerator json, String name, Latencies calls, double seconds)
+    private static void write(JsonGenerator json, String name, BenchLoad.Tally tally, double seconds)
             throws IOException {
+Latencies calls = tally.latencies();
         json.writeObjectFieldStart(name);
         json.writeNumberField("count", calls.count());
-        json.writeNumberField("errors", calls.errors());
+        json.writeNumberField("errors", tally.errors().sum());
         json.writeNumberField("per_second", rounded(calls.count() / seconds));
         json.writeNumberField("p50_ms", rounded(calls.millis(0.5)));
         json.writeNumberField("p90_ms", rounded(calls.millis(0.9)));

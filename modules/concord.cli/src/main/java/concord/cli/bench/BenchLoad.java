@@ -5,6 +5,7 @@ import concord.core.Key;
 import concord.core.Query;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.value.Latencies;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -12,11 +13,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Generates concurrent puts and gets under a unique key prefix.
 final class BenchLoad {
+
+    /// The durations of the calls that succeeded, and the number of those that failed.
+    record Tally(Latencies latencies, LongAdder errors) {}
 
     private static final long LOOK_MILLIS = 100;
     private static final long PAUSE_AFTER_ERROR_MILLIS = 10;
@@ -42,8 +47,8 @@ final class BenchLoad {
     private final Plan plan;
     private final String prefix;
     private final Value value;
-    private final Latencies reads = new Latencies();
-    private final Latencies writes = new Latencies();
+    private final Tally reads = new Tally(new Latencies(), new LongAdder());
+    private final Tally writes = new Tally(new Latencies(), new LongAdder());
     private final AtomicReference<@Nullable RuntimeException> broken = new AtomicReference<>();
     private final AtomicReference<@Nullable String> firstError = new AtomicReference<>();
     private volatile boolean stopped;
@@ -67,11 +72,11 @@ final class BenchLoad {
         return prefix;
     }
 
-    Latencies reads() {
+    Tally reads() {
         return reads;
     }
 
-    Latencies writes() {
+    Tally writes() {
         return writes;
     }
 
@@ -116,7 +121,7 @@ final class BenchLoad {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         boolean isRead = random.nextInt(100) < plan.readPercent();
         Key key = key(random.nextInt(plan.keys()));
-        Latencies latencies = isRead ? reads : writes;
+        Tally tally = isRead ? reads : writes;
         long start = System.nanoTime();
         try {
             if (isRead) {
@@ -124,9 +129,9 @@ final class BenchLoad {
             } else {
                 store.put(key, value);
             }
-            latencies.record(System.nanoTime() - start);
+            tally.latencies().record(System.nanoTime() - start);
         } catch (ConcordException e) {
-            latencies.fail();
+            tally.errors().increment();
             firstError.compareAndSet(null, String.valueOf(e.getMessage()));
             Thread.sleep(PAUSE_AFTER_ERROR_MILLIS);
         }

@@ -1,12 +1,11 @@
-package concord.cli.bench;
+package concord.core.value;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.atomic.LongAdder;
 
 /// A thread-safe latency histogram with a relative bucket width of at most 1/64. Values are capped
 /// at two minutes.
-final class Latencies {
+public final class Latencies {
 
     private static final int PRECISION_BITS = 6;
     private static final int LARGEST_BITS = 37;
@@ -14,25 +13,32 @@ final class Latencies {
     private final AtomicLongArray counts =
             new AtomicLongArray((LARGEST_BITS - PRECISION_BITS + 1) << PRECISION_BITS);
     private final LongAccumulator longest = new LongAccumulator(Math::max, 0);
-    private final LongAdder errors = new LongAdder();
+    
+/// Creates an empty histogram.
+public Latencies() {}
 
-    void record(long nanos) {
+    /// Adds a duration.
+public void record(long nanos) {
         long counted = Math.clamp(nanos, 0, (1L << LARGEST_BITS) - 1);
         longest.accumulate(counted);
         counts.incrementAndGet(bucket(counted));
     }
 
-    /// Counts a call that failed.
-    void fail() {
-        errors.increment();
+    /// Moves the counts to a new histogram, and loses none that is recorded meanwhile. Both
+    /// histograms keep the maximum.
+    public Latencies drain() {
+        Latencies drained = new Latencies();
+        for (int i = 0; i < counts.length(); i++) {
+            if (counts.get(i) > 0) {
+                drained.counts.set(i, counts.getAndSet(i, 0));
+            }
+        }
+        drained.longest.accumulate(longest.get());
+        return drained;
     }
 
-    long errors() {
-        return errors.sum();
-    }
-
-    /// Returns the number of successful calls.
-    long count() {
+    /// Returns the number of durations.
+    public long count() {
         long count = 0;
         for (int i = 0; i < counts.length(); i++) {
             count += counts.get(i);
@@ -41,12 +47,12 @@ final class Latencies {
     }
 
     /// Returns the maximum latency in milliseconds, or 0 if empty.
-    double maxMillis() {
+    public double maxMillis() {
         return longest.get() / 1e6;
     }
 
     /// Returns a quantile, such as 0.99, in milliseconds, or 0 if empty.
-    double millis(double share) {
+    public double millis(double share) {
         long rank = Math.max(1, (long) Math.ceil(share * count()));
         long seen = 0;
         for (int i = 0; i < counts.length(); i++) {

@@ -1,4 +1,4 @@
-package concord.cli.bench;
+package concord.core.value;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -23,14 +23,16 @@ class LatenciesTest {
     }
 
     @Test
-    void nothingTakesNoTimeAndErrorsCountApart() {
+    void drainingLeavesItEmpty() {
         Latencies latencies = new Latencies();
-        latencies.fail();
+        latencies.record(2_000_000);
+Latencies drained = latencies.drain();
 
-        assertEquals(1, latencies.errors());
+        assertEquals(1, drained.count());
+assertEquals(2, drained.millis(0.5));
         assertEquals(0, latencies.count());
         assertEquals(0, latencies.millis(0.99));
-        assertEquals(0, latencies.maxMillis());
+assertEquals(0, new Latencies().maxMillis());
     }
 
     @Test
