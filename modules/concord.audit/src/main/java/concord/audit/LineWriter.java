@@ -6,10 +6,10 @@ import concord.core.auth.Secrets;
 import concord.core.spi.OperationCall;
 import concord.core.spi.OperationEnd;
 import concord.core.spi.TraceContext;
+import concord.core.value.Sha256;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,7 +34,7 @@ final class LineWriter {
 
     private final String node;
     private final boolean keys;
-    private final MessageDigest sha256 = sha256();
+    private final MessageDigest sha256 = Sha256.digest();
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
     private final JsonBuffer text = new JsonBuffer();
 
@@ -51,14 +51,6 @@ final class LineWriter {
         this.keys = keys;
         this.sequence = last.sequence();
         this.previous = HexFormat.of().parseHex(last.hash());
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK does not provide SHA-256", e);
-        }
     }
 
     /// The lines since [#clear()].

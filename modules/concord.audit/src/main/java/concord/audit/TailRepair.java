@@ -1,6 +1,7 @@
 package concord.audit;
 
 import concord.core.audit.AuditAnchor;
+import concord.core.value.Sha256;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ final class TailRepair {
 
     private final Path directory;
     private final Optional<Head> head;
-    private final MessageDigest sha256 = LineWriter.sha256();
+    private final MessageDigest sha256 = Sha256.digest();
 
     private TailRepair(Path directory, Optional<Head> head) {
         this.directory = directory;
@@ -70,7 +71,7 @@ final class TailRepair {
 
     /// Returns the anchor of the last line in the given files, which are ordered oldest first.
     static Optional<AuditAnchor> last(Path directory, List<TrailFile> files) throws IOException {
-        MessageDigest sha256 = LineWriter.sha256();
+        MessageDigest sha256 = Sha256.digest();
         for (TrailFile file : files.reversed()) {
             Path path = file.in(directory);
             try (BackwardLines lines = new BackwardLines(path, Files.size(path))) {

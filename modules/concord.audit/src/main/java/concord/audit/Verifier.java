@@ -2,6 +2,7 @@ package concord.audit;
 
 import concord.core.audit.AuditAnchor;
 import concord.core.audit.AuditVerdict;
+import concord.core.value.Sha256;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ final class Verifier {
 
     private final Path directory;
     private final Optional<Head> head;
-    private final MessageDigest sha256 = LineWriter.sha256();
+    private final MessageDigest sha256 = Sha256.digest();
 
     /// The expected hashes by sequence number.
     private final TreeMap<Long, String> known = new TreeMap<>();

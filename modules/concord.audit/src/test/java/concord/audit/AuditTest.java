@@ -25,6 +25,7 @@ import concord.core.spi.Arrival;
 import concord.core.spi.CurrentRequest;
 import concord.core.spi.Surroundings;
 import concord.core.spi.TraceContext;
+import concord.core.value.Sha256;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ class AuditTest {
             String hash =
                     HexFormat.of()
                             .formatHex(
-                                    LineWriter.sha256()
+                                    Sha256.digest()
                                             .digest("greeting".getBytes(StandardCharsets.UTF_8)));
             assertEquals("sha256:" + hash, member(line, "key_hash"));
             assertEquals("ok", member(line, "result"));

@@ -11,6 +11,7 @@ import concord.core.Concord;
 import concord.core.Value;
 import concord.core.audit.AuditAnchor;
 import concord.core.audit.AuditVerdict;
+import concord.core.value.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -130,7 +131,7 @@ class TamperTest {
         String hash =
                 HexFormat.of()
                         .formatHex(
-                                LineWriter.sha256()
+                                Sha256.digest()
                                         .digest(
                                                 forged.substring(0, hashAt)
                                                         .getBytes(StandardCharsets.UTF_8)));

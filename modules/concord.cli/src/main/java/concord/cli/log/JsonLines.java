@@ -1,5 +1,6 @@
 package concord.cli.log;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import concord.core.spi.CurrentRequest;
 import concord.core.spi.TraceContext;
 import java.io.PrintStream;
@@ -75,24 +76,7 @@ final class JsonLines extends LineHandler {
             line.append(',');
         }
         line.append('"').append(name).append("\":\"");
-        text.chars().forEach(c -> character(line, (char) c));
+        JsonStringEncoder.getInstance().quoteAsString(text, line);
         line.append('"');
-    }
-
-    private static void character(StringBuilder line, char c) {
-        switch (c) {
-            case '"' -> line.append("\\\"");
-            case '\\' -> line.append("\\\\");
-            case '\n' -> line.append("\\n");
-            case '\t' -> line.append("\\t");
-            case '\r' -> line.append("\\r");
-            default -> {
-                if (c < ' ') {
-                    line.append("\\u%04x".formatted((int) c));
-                } else {
-                    line.append(c);
-                }
-            }
-        }
     }
 }
