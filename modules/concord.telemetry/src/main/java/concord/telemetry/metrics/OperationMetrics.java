@@ -13,11 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /// Counts and times operations. An embedded single-key read takes about 100 ns, and two clock reads
-/// would add a third to that, so each thread times only one in [#SAMPLED]. Remote reads and quorum
+/// would add a third to that, so only a random one in [#SAMPLED] is timed. Remote reads and quorum
 /// reads are always timed.
 final class OperationMetrics implements OperationObserver {
 
@@ -64,7 +65,7 @@ final class OperationMetrics implements OperationObserver {
         final LongAdder succeeded = new LongAdder();
 
         /// Single-key reads, which are counted when they start.
-        final ReadCounter begun = new ReadCounter();
+        final LongAdder begun = new LongAdder();
 
         final boolean isCountedBefore;
 
@@ -128,8 +129,8 @@ final class OperationMetrics implements OperationObserver {
         if (kind != OperationKind.KV_GET) {
             return true;
         }
-        long before = series[index(kind) + index(level)].begun.next();
-        return (before & SAMPLED - 1) == 0
+        series[index(kind) + index(level)].begun.increment();
+        return ThreadLocalRandom.current().nextInt(SAMPLED) == 0
                 || arrival.entrance() != Arrival.Entrance.EMBEDDED
                 || level == Consistency.STRONG;
     }

@@ -101,7 +101,7 @@ class MetricsTest {
     @Test
     void everyReadIsCountedAndSomeAreTimed() throws Exception {
         int threads = 4;
-        int each = 1_000;
+        int each = 25 * OperationMetrics.SAMPLED;
         try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
             for (int i = 0; i < threads; i++) {
                 executor.execute(() -> {
@@ -115,8 +115,8 @@ class MetricsTest {
         assertEquals(threads * each, value("concord_operations_total" + labels));
         double timed = value("concord_operation_duration_seconds_count" + labels);
         assertTrue(
-                timed * OperationMetrics.SAMPLED >= each && timed < threads * each / 2.0,
-                () -> timed + " were timed");
+                timed > 25 && timed < 400,
+                () -> timed + " were timed, not about 100");
     }
 
     @Test
