@@ -3,7 +3,6 @@ package concord.cli.keys;
 import com.fasterxml.jackson.core.JsonGenerator;
 import concord.core.Entry;
 import concord.core.Key;
-import concord.core.Value;
 import concord.json.EntryJson;
 import concord.json.JsonOutput;
 
@@ -30,10 +29,5 @@ public final class EntryFields {
     /// Writes a key under a name.
     public static void key(JsonGenerator json, String name, Key key) {
         EntryJson.key(JsonOutput.over(json), name, key);
-    }
-
-    /// Writes a value.
-    public static void value(JsonGenerator json, Value value) {
-        EntryJson.value(JsonOutput.over(json), value);
     }
 }

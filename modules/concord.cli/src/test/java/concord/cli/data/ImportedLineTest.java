@@ -10,6 +10,8 @@ import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Put;
 import concord.core.Value;
+import concord.json.EntryJson;
+import concord.json.JsonOutput;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -140,7 +142,7 @@ class ImportedLineTest {
         String line =
                 Answer.object(json -> {
                     json.writeStringField("key", "k");
-                    EntryFields.value(json, longest);
+                    EntryJson.value(JsonOutput.over(json), longest);
                 });
 
         assertEquals(Optional.of(Put.of("k", longest)), parse(line).put(NOW));

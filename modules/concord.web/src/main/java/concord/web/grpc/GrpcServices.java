@@ -22,11 +22,11 @@ public final class GrpcServices {
 
     /// The idle time before a watch sends a progress message. It is shorter than the history
     /// retention, so a disconnected watch can resume.
-    private static final Duration QUIET = Duration.ofSeconds(10);
+    static final Duration QUIET = Duration.ofSeconds(10);
 
     /// The maximum number of watches. An idle watch uses as much memory as a connection, and
     /// watches get half of the connections' budget.
-    private static final int WATCHES_MAX = ConnectionLimiter.limit(Integer.MAX_VALUE, false) / 2;
+    static final int WATCHES_MAX = ConnectionLimiter.limit(Integer.MAX_VALUE, false) / 2;
 
     private GrpcServices() {}
 
@@ -40,25 +40,11 @@ public final class GrpcServices {
     ///
     /// @throws ConcordException.OpenFailed if one of those cannot be served
     public static MethodTable methods(Concord concord) {
-        return methods(concord, ServiceLoader.load(GrpcServiceProvider.class));
+        return methods(concord, QUIET, WATCHES_MAX, ServiceLoader.load(GrpcServiceProvider.class));
     }
 
-    /// Returns the methods, with the services of these providers.
-    public static MethodTable methods(Concord concord, Iterable<GrpcServiceProvider> providers) {
-        return methods(concord, QUIET, WATCHES_MAX, providers);
-    }
-
-    /// Returns the methods, with a custom watch progress interval.
-    public static MethodTable methods(Concord concord, Duration quiet) {
-        return methods(concord, quiet, WATCHES_MAX);
-    }
-
-    /// Returns the methods, with a custom watch progress interval and watch limit.
-    public static MethodTable methods(Concord concord, Duration quiet, int watchesMax) {
-        return methods(concord, quiet, watchesMax, List.of());
-    }
-
-    private static MethodTable methods(
+    /// Returns the services with the given watch progress interval, watch limit and providers.
+    static MethodTable methods(
             Concord concord,
             Duration quiet,
             int watchesMax,

@@ -7,6 +7,8 @@ import static concord.web.TestService.ONE;
 import static concord.web.TestService.call;
 import static concord.web.TestService.framed;
 import static concord.web.TestService.path;
+import static concord.web.grpc.GrpcServices.QUIET;
+import static concord.web.grpc.GrpcServices.WATCHES_MAX;
 import static concord.web.grpc.wire.FrameClient.DATA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,7 +73,7 @@ class ApplicationServicesTest {
 
     private static CallServer serve(Settings settings, GrpcServiceProvider provider) {
         return new CallServer(
-                settings, concord -> GrpcServices.methods(concord, List.of(provider)));
+                settings, concord -> GrpcServices.methods(concord, QUIET, WATCHES_MAX, List.of(provider)));
     }
 
     private static void assertReleased(CallServer server) {
@@ -382,7 +384,7 @@ class ApplicationServicesTest {
             var e =
                     assertThrows(
                             ConcordException.OpenFailed.class,
-                            () -> GrpcServices.methods(concord, providers));
+                            () -> GrpcServices.methods(concord, QUIET, WATCHES_MAX, providers));
             assertTrue(
                     e.toString().contains("two services are called 'concord.v1.Kv'"), e::toString);
         }

@@ -3,6 +3,8 @@ package concord.web.grpc;
 import static concord.web.CallServer.bytes;
 import static concord.web.CallServer.put;
 import static concord.web.CallServer.refused;
+import static concord.web.grpc.GrpcServices.QUIET;
+import static concord.web.grpc.GrpcServices.WATCHES_MAX;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -94,7 +96,7 @@ class WatchCallsTest {
                 CallServer few =
                         new CallServer(
                                 Settings.defaults(),
-                                _ -> GrpcServices.methods(member, Duration.ofSeconds(10), 1))) {
+                                _ -> GrpcServices.methods(member, QUIET, 1, List.of()))) {
             Received<WatchRequest, WatchResponse> first = Received.all();
             WatchGrpc.newStub(few.client()).watch(prefix("a").build(), first);
             first.next();
@@ -130,7 +132,7 @@ class WatchCallsTest {
     /// Progress messages have the same form as the first message.
     @Test
     void anIdleWatchReportsItsProgress() throws Exception {
-        MethodTable eager = GrpcServices.methods(server.concord(), Duration.ofMillis(20));
+        MethodTable eager = GrpcServices.methods(server.concord(), Duration.ofMillis(20), WATCHES_MAX, List.of());
         try (CallServer served = new CallServer(Settings.defaults(), _ -> eager)) {
             var channel = CallServer.builder(served.endpoint().address()).usePlaintext().build();
             try {
