@@ -24,6 +24,13 @@ public abstract sealed class ConcordException extends RuntimeException {
         return code;
     }
 
+    /// Whether this is [Unavailable], [Timeout] or [Overloaded], so that the same request may
+    /// succeed later. It does not tell whether a write has taken effect, and a closed store remains
+    /// unavailable.
+    public final boolean isTransient() {
+        return this instanceof Unavailable || this instanceof Timeout || this instanceof Overloaded;
+    }
+
     /// Reconstructs the exception for an error that a server reported.
     ///
     /// @param oldestRevision the oldest available revision; used only for `COMPACTED`

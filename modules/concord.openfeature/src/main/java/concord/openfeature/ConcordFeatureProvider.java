@@ -71,10 +71,10 @@ public final class ConcordFeatureProvider extends EventProvider {
         stopMonitor();
         try {
             startMonitor(follow());
-        } catch (ConcordException.Unavailable
-                | ConcordException.Timeout
-                | ConcordException.Overloaded e) {
-            startMonitor(null);
+        } catch (ConcordException e) {
+if (e.isTransient()) {
+startMonitor(null);
+}
             throw e;
         }
     }

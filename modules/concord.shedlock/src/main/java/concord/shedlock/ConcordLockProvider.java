@@ -132,16 +132,12 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
                             .isPresent()) {
                         return Optional.of(extended);
                     }
-                } catch (ConcordException.Unavailable
-                        | ConcordException.Timeout
-                        | ConcordException.Overloaded e) {
-                    if (!left(lockConfiguration.getLockAtMostFor()).isPositive()
+                } catch (ConcordException e) {
+if (!e.isTransient() || !left(lockConfiguration.getLockAtMostFor()).isPositive()
                             || Thread.currentThread().isInterrupted()) {
                         throw reported(e);
                     }
                     LockSupport.parkNanos(RETRY.toNanos());
-                } catch (ConcordException e) {
-                    throw reported(e);
                 }
             }
         }
@@ -187,9 +183,10 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
                                 ? store.put(Put.of(key, done).ttl(ttl(left)).when(own))
                                 : store.delete(Delete.of(key).when(own));
                 return true;
-            } catch (ConcordException.Unavailable
-                    | ConcordException.Timeout
-                    | ConcordException.Overloaded e) {
+            } catch (ConcordException e) {
+if (!e.isTransient()) {
+throw e;
+}
                 return false;
             }
         }

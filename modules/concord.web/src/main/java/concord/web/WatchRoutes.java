@@ -67,10 +67,8 @@ final class WatchRoutes {
     private Answer watch(Exchange exchange) {
         try {
             return begun(exchange);
-        } catch (ConcordException.Unavailable
-                | ConcordException.Overloaded
-                | ConcordException.Timeout e) {
-            if (exchange.header(HeaderNames.ACCEPT).filter(TYPE::equals).isEmpty()) {
+        } catch (ConcordException e) {
+if (!e.isTransient() || exchange.header(HeaderNames.ACCEPT).filter(TYPE::equals).isEmpty()) {
                 throw e;
             }
             return Answer.text(TYPE, UTF_8.encode("retry: 1000\n: " + e.getMessage() + "\n\n"));

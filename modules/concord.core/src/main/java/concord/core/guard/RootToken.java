@@ -158,9 +158,10 @@ public final class RootToken implements AutoCloseable {
             tokens.create(command, context);
         } catch (ConcordException.ConditionFailed e) {
             return; // another member was first
-        } catch (ConcordException.Unavailable
-                | ConcordException.Timeout
-                | ConcordException.Overloaded e) {
+        } catch (ConcordException e) {
+if (!e.isTransient()) {
+throw e;
+}
             Thread.sleep(PAUSE); // the state will show whether the token was created
             return;
         }

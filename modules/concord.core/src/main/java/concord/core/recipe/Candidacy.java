@@ -123,13 +123,9 @@ public final class Candidacy implements AutoCloseable {
             Optional<Leadership> won = election.campaign(candidate, patience);
             problem = null;
             return won;
-        } catch (ConcordException.Unavailable
-                | ConcordException.Timeout
-                | ConcordException.Overloaded e) {
-            problem = null; // a slow store needs an attempt with the full timeout
-            throw e;
         } catch (RuntimeException e) {
-            problem = "The campaign failed, and is retried: " + e.getMessage();
+// A slow store is not recorded as a problem, since it needs the full timeout.
+problem = e instanceof ConcordException failure && failure.isTransient() ? null : "The campaign failed, and is retried: " + e.getMessage();
             throw e;
         }
     }

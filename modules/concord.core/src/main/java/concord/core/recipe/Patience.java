@@ -84,10 +84,7 @@ record Patience(long deadline) {
 
     /// Whether a request that has failed may succeed later.
     static boolean mayPass(Store store, ConcordException failure) {
-        return (failure instanceof ConcordException.Unavailable
-                        || failure instanceof ConcordException.Timeout
-                        || failure instanceof ConcordException.Overloaded)
-                && !(store instanceof StoreFacade own && own.handler().hasEnded());
+        return failure.isTransient() && !(store instanceof StoreFacade own && own.handler().hasEnded());
     }
 
     /// Pauses after a failure that may pass, and throws any other. Only Concord's own stores can

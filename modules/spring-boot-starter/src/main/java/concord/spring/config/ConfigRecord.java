@@ -76,12 +76,11 @@ final class ConfigRecord {
                 store.put(key, value);
             }
             known = Optional.of(state);
-        } catch (ConcordException.Unavailable
-                | ConcordException.Timeout
-                | ConcordException.Overloaded e) {
+        } catch (ConcordException e) {
+if (e.isTransient()) {
             LOG.log(DEBUG, "Cannot write " + key + " now: " + e.getMessage());
             return false;
-        } catch (ConcordException e) {
+        }
             giveUp(e);
         }
         return true;

@@ -85,9 +85,10 @@ public final class Imported {
                 var config = LiveConfig.follow(store, ConfigValues::keys, prefixes);
                 LOG.log(INFO, "Imported %d keys from %s".formatted(config.get().size(), prefixes));
                 return new Imported(prefixes, config, running, started);
-            } catch (ConcordException.Unavailable
-                    | ConcordException.Timeout
-                    | ConcordException.Overloaded e) {
+            } catch (ConcordException e) {
+if (!e.isTransient()) {
+throw e;
+}
                 String problem =
                         "Cannot read the configuration under '%s': %s. "
                                 .formatted(root, e.getMessage());
