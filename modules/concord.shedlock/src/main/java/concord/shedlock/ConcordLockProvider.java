@@ -94,7 +94,7 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
 
         Held(LockConfiguration configuration, Value owner) {
             super(configuration);
-            this.key = Key.of("shedlock/" + configuration.getName());
+            this.key = Key.of(Claim.Kind.SHEDLOCK.prefix() + configuration.getName());
             this.owner = owner;
         }
 

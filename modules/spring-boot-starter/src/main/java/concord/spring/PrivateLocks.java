@@ -2,6 +2,7 @@ package concord.spring;
 
 import concord.core.ClusterSettings;
 import concord.core.Key;
+import concord.core.recipe.Claim;
 import concord.core.spi.Observer;
 import concord.core.spi.OperationCall;
 import concord.core.spi.OperationKind;
@@ -25,8 +26,7 @@ final class PrivateLocks {
                     + "=true if only one instance ever runs.";
 
     private static final List<byte[]> PREFIXES =
-            Stream.of("locks/", "rwlocks/", "semaphores/", "elections/", "shedlock/")
-                    .map(prefix -> Key.of(prefix).bytes())
+            Stream.of(Claim.Kind.values()).map(Claim.Kind::prefix).distinct().map(prefix -> Key.of(prefix).bytes())
                     .toList();
 
     private final AtomicBoolean seen = new AtomicBoolean();

@@ -34,17 +34,33 @@ public record Claim(
     /// The recipes that have holders.
     public enum Kind {
         /// An [Election].
-        ELECTION,
+        ELECTION("elections/"),
         /// A [Lock].
-        LOCK,
+        LOCK("locks/"),
         /// The shared side of a [ReadWriteLock].
-        READ_LOCK,
+        READ_LOCK("rwlocks/"),
         /// The exclusive side of a [ReadWriteLock].
-        WRITE_LOCK,
+        WRITE_LOCK(READ_LOCK.prefix),
         /// A [Semaphore].
-        SEMAPHORE,
+        SEMAPHORE("semaphores/"),
         /// A lock of the provider for ShedLock, which has no waiters.
-        SHEDLOCK;
+        SHEDLOCK("shedlock/");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+
+        /// Returns the prefix of all keys of this recipe, such as `locks/`.
+        public String prefix() {
+            return prefix;
+        }
+
+        /// Returns the prefix of the keys in the queue with this name.
+        String queue(String name) {
+            return prefix + name + "/";
+        }
 
         /// Returns the name in lower case, such as `read-lock`.
         @Override

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads the keys of locks and elections as [Claim]s. The console's `api/locks.js` does the same.
 final class ClaimReader {
 
-    private static final String SHEDLOCK = "shedlock/";
+    private static final String SHEDLOCK = Kind.SHEDLOCK.prefix();
     private static final List<String> ROOTS =
-            List.of("elections/", "locks/", "rwlocks/", "semaphores/", SHEDLOCK);
+            Stream.of(Kind.values()).map(Kind::prefix).distinct().toList();
 
     /// The longest wait for a change that is already in the history.
     private static final Duration REPLAY = Duration.ofSeconds(2);
@@ -155,15 +155,13 @@ final class ClaimReader {
     }
 
     private static Kind kindOf(String root, Entry place) {
-        return switch (root) {
-            case "elections/" -> Kind.ELECTION;
-            case "locks/" -> Kind.LOCK;
-            case "semaphores/" -> Kind.SEMAPHORE;
-            default -> writes(place) ? Kind.WRITE_LOCK : Kind.READ_LOCK;
-        };
-    }
+        if (root.equals(Kind.WRITE_LOCK.prefix())) {
+return writes(place) ? Kind.WRITE_LOCK : Kind.READ_LOCK;
+}
+return Stream.of(Kind.values()).filter(it -> it.prefix().equals(root)).findAny().orElseThrow();
+}
 
-    private static boolean writes(Entry place) {
+private static boolean writes(Entry place) {
         return place.key().toString().endsWith(ReadWriteLock.WRITES);
     }
 

@@ -22,7 +22,7 @@ public final class Election {
     /// @param ttl how long a dead leader retains leadership
     public Election(Store store, String name, Duration ttl) {
         this.store = store;
-        this.prefix = "elections/" + name + "/";
+        this.prefix = Claim.Kind.ELECTION.queue(name);
         this.ttl = ttl;
     }
 

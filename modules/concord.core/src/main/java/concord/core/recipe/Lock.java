@@ -50,14 +50,14 @@ public final class Lock implements ReleasedLock {
     /// Returns the identity of the holder, or empty if the lock is free. A holder that has given
     /// none, as by default in release 0.3.0, is reported as the empty string.
     public Optional<String> holder() {
-        return QueueEntry.first(store, "locks/" + name + "/");
+        return QueueEntry.first(store, Claim.Kind.LOCK.queue(name));
     }
 
     /// Waits up to the given timeout to acquire the lock.
     ///
     /// @return the held lock, or empty on timeout
     public Optional<Held> acquire(Duration patience) {
-        return QueueEntry.acquire(store, "locks/" + name + "/", holder, ttl, 1, patience)
+        return QueueEntry.acquire(store, Claim.Kind.LOCK.queue(name), holder, ttl, 1, patience)
                 .map(Held::new);
     }
 

@@ -26,7 +26,7 @@ public final class ReadWriteLock {
     /// @param ttl how long the lock stays held after a holder's process dies
     public ReadWriteLock(Store store, String name, Duration ttl) {
         this.store = store;
-        this.prefix = "rwlocks/" + name + "/";
+        this.prefix = Claim.Kind.WRITE_LOCK.queue(name);
         this.ttl = ttl;
     }
 

@@ -35,7 +35,7 @@ public final class Semaphore {
     ///
     /// @return the permit, or empty on timeout
     public Optional<Permit> acquire(Duration patience) {
-        String prefix = "semaphores/" + name + "/";
+        String prefix = Claim.Kind.SEMAPHORE.queue(name);
         return QueueEntry.acquire(
                         store, prefix, Value.of(Claim.thisProcess()), ttl, permits, patience)
                 .map(Permit::new);

@@ -7,12 +7,15 @@ import {textOf} from '../lib/bytes.js';
 import {call, get} from './http.js';
 import {watch} from './watch.js';
 
+// LockPrefixesTest compares these prefixes with those of Claim.Kind.
+const RWLOCKS = 'rwlocks/';
+const SHEDLOCK = 'shedlock/';
 export const KINDS = {
   'elections/': 'Election',
   'locks/': 'Lock',
-  'rwlocks/': 'Read-write lock',
+  [RWLOCKS]: 'Read-write lock',
   'semaphores/': 'Semaphore',
-  'shedlock/': 'ShedLock',
+  [SHEDLOCK]: 'ShedLock',
 };
 
 const PLACE = /^(-?[0-9a-f]{1,16})([rw]?)$/;
@@ -37,13 +40,13 @@ function placeOf(entry) {
     return {...entry, kind, name, mode, queue, isEtcd: true, ownsLease: true};
   }
   const root = !entry.key_encoding && Object.keys(KINDS).find(it => key.startsWith(it));
-  if (root === 'shedlock/') return shedLockOf(entry);
+  if (root === SHEDLOCK) return shedLockOf(entry);
   if (!root || queue === root) return [];
   return {
     ...entry,
     kind: KINDS[root],
     name: queue.slice(root.length, -1),
-    mode: root !== 'rwlocks/' ? '' : key.endsWith('w') ? 'w' : 'r',
+    mode: root !== RWLOCKS ? '' : key.endsWith('w') ? 'w' : 'r',
     queue,
     ownsLease: id?.length === 16,
   };
@@ -52,7 +55,7 @@ function placeOf(entry) {
 /** The value is the time, an id and the holder. */
 function shedLockOf(entry) {
   const [time, , ...client] = (textOf(entry) ?? '').split(' ');
-  const name = entry.key.slice('shedlock/'.length);
+  const name = entry.key.slice(SHEDLOCK.length);
   const value = JSON.stringify(client.join(' '));
   return {...entry, kind: 'ShedLock', name, mode: '', ahead: 0, value, time};
 }
