@@ -180,7 +180,7 @@ class ManyWaitersTest {
     }
 
     @Test
-    void moreReadersThanThereAreSeatsNeedNoPatience() throws Exception {
+    void moreReadersThanThereAreSlotsNeedNoTimeout() throws Exception {
         ReadWriteLock lock = new ReadWriteLock(client, "table", TTL);
 
         together(

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 /// @param isRequired whether the member needs the port to start
 record PortCheck(DataLock lock, String setting, String host, int port, boolean isRequired) {
 
-    private static final int FIRST_FREE_TO_ALL = 1024;
+    private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
     /// Runs the check.
     ///
@@ -47,7 +47,7 @@ record PortCheck(DataLock lock, String setting, String host, int port, boolean i
                                 + " to a local address, or to 0.0.0.0 for all interfaces");
             }
             Optional<PortOwner> holder = PortOwner.of(port);
-            if (port < FIRST_FREE_TO_ALL && holder.isEmpty() && !lock.isHeld()) {
+            if (port < FIRST_UNPRIVILEGED_PORT && holder.isEmpty() && !lock.isHeld()) {
                 return bad(
                         "cannot bind to " + at + ": " + e.getMessage(),
                         "use port 1024 or higher, and put a proxy on the privileged port");

@@ -48,8 +48,8 @@ public final class Barrier {
     /// outages.
     ///
     /// @return false on timeout, after which this process is not counted
-    public boolean await(Duration patience) {
-        Patience time = Patience.of(patience);
+    public boolean await(Duration deadline) {
+        Deadline time = Deadline.of(deadline);
         boolean hasArrived = false;
         // One key for all its leases, since the last one may outlive an outage.
         Key own = null;
@@ -70,10 +70,10 @@ public final class Barrier {
                 if (!hasArrived) {
                     throw e;
                 }
-                time.endure(store, e);
+                time.pauseOrThrow(store, e);
             } finally {
                 if (lease != null) {
-                    lease.close(Patience.LEAVE, () -> {});
+                    lease.close(Deadline.LEAVE, () -> {});
                 }
             }
         } while (!time.isOver());
@@ -81,7 +81,7 @@ public final class Barrier {
     }
 
     /// Returns false on timeout, or if this party has lost its key.
-    private boolean opens(Key own, Patience time) {
+    private boolean opens(Key own, Deadline time) {
         while (true) {
             Store view = time.lenient(store);
             Page page = view.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
@@ -115,9 +115,9 @@ public final class Barrier {
     }
 
     /// Waits for a change, but no longer than until the next recheck.
-    private boolean isChanged(long from, Patience time) {
+    private boolean isChanged(long from, Deadline time) {
         try (Watcher watcher = time.strict(store).watch(Watch.prefix(prefix).from(from))) {
-            long nanos = Math.min(time.leftNanos(), Patience.RECHECK.toNanos());
+            long nanos = Math.min(time.leftNanos(), Deadline.RECHECK.toNanos());
             return watcher.poll(Duration.ofNanos(nanos)).isPresent();
         } catch (ConcordException.Compacted e) {
             return true; // fell behind the history: list again

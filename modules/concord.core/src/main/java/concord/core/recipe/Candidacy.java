@@ -27,8 +27,8 @@ public final class Candidacy implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /// The last term, which may have ended.
-    private volatile @Nullable Term current;
+    /// The last tenure, which may have ended.
+    private volatile @Nullable Tenure current;
 
     private volatile @Nullable String problem;
 
@@ -54,9 +54,9 @@ public final class Candidacy implements AutoCloseable {
 
     /// Returns the fencing token while this candidate leads, and otherwise empty.
     public OptionalLong token() {
-        Term term = current;
-        return term != null && term.isValid()
-                ? OptionalLong.of(term.token())
+        Tenure tenure = current;
+        return tenure != null && tenure.isValid()
+                ? OptionalLong.of(tenure.token())
                 : OptionalLong.empty();
     }
 
@@ -73,15 +73,15 @@ public final class Candidacy implements AutoCloseable {
     ///
     /// @return whether the work was started
     public boolean runIfLeader(LeaderWork work) {
-        Term term = current;
-        return term != null && term.run(work);
+        Tenure tenure = current;
+        return tenure != null && tenure.run(work);
     }
 
     /// Ends the current leadership, if any. The candidate rejoins behind all that are waiting.
     public void resign() {
-        Term term = current;
-        if (term != null) {
-            term.end();
+        Tenure tenure = current;
+        if (tenure != null) {
+            tenure.end();
         }
     }
 
@@ -92,7 +92,7 @@ public final class Candidacy implements AutoCloseable {
                 if (failing) {
                     Thread.sleep(RETRY);
                 }
-                Term last = current;
+                Tenure last = current;
                 if (last != null) {
                     last.awaitIdle();
                 }
@@ -118,9 +118,9 @@ public final class Candidacy implements AutoCloseable {
     /// After a problem, one attempt does not wait for its turn. Otherwise the problem would be
     /// reported for as long as another candidate leads.
     private Optional<Leadership> join(Election election, String candidate) {
-        Duration patience = problem == null ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
+        Duration timeout = problem == null ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
         try {
-            Optional<Leadership> won = election.campaign(candidate, patience);
+            Optional<Leadership> won = election.campaign(candidate, timeout);
             problem = null;
             return won;
         } catch (RuntimeException e) {
@@ -131,17 +131,17 @@ problem = e instanceof ConcordException failure && failure.isTransient() ? null 
     }
 
     private void lead(Leadership leadership) throws InterruptedException {
-        Term term = new Term(leadership);
-        leadership.onLost(term::end);
-        current = term;
+        Tenure tenure = new Tenure(leadership);
+        leadership.onLost(tenure::end);
+        current = tenure;
         try {
             onWon.accept(leadership.token());
             if (!closed) { // the callback may have consumed the interrupt
-                term.awaitEnd();
+                tenure.awaitEnd();
             }
         } finally {
-            term.end();
-            List<String> late = term.awaitWorkers(ttl);
+            tenure.end();
+            List<String> late = tenure.awaitWorkers(ttl);
             if (!late.isEmpty()) {
                 String overdue =
                         "The leadership has ended, but the work on "
@@ -166,7 +166,7 @@ problem = e instanceof ConcordException failure && failure.isTransient() ? null 
         if (thread.equals(Thread.currentThread())) {
             return;
         }
-        Optional.ofNullable(current).ifPresent(Term::dismissCaller);
+        Optional.ofNullable(current).ifPresent(Tenure::dismissCaller);
         thread.interrupt();
         resign();
         try {
@@ -176,7 +176,7 @@ problem = e instanceof ConcordException failure && failure.isTransient() ? null 
                         "A callback on "
                                 + thread.getName()
                                 + " does not return. The candidate leaves without it.");
-                Optional.ofNullable(current).ifPresent(Term::abandon);
+                Optional.ofNullable(current).ifPresent(Tenure::abandon);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -223,7 +223,7 @@ public final class KeptLease implements AutoCloseable {
     /// the background until it succeeds or the lease expires.
     @Override
     public void close() {
-        close(Patience.timeoutOf(store), () -> {});
+        close(Deadline.timeoutOf(store), () -> {});
     }
 
     /// Like [#close()], but continues in the background after the given time.
@@ -231,14 +231,14 @@ public final class KeptLease implements AutoCloseable {
     /// @param whenGone runs once the lease is revoked or given up; it must not block
     void close(Duration timeout, Runnable whenGone) {
         end.complete(End.CLOSED);
-        Patience time = Patience.of(timeout);
+        Deadline time = Deadline.of(timeout);
         // Interruption is a common reason to release a lease, and must not prevent it.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            if (revoke(Patience.limited(store, FIRST_REVOCATION_NANOS))
+            if (revoke(Deadline.limited(store, FIRST_REVOCATION_NANOS))
                     || (!time.isOver()
                             && revoke(
-                                    Patience.limited(
+                                    Deadline.limited(
                                             time.strict(store), 2 * FIRST_REVOCATION_NANOS)))
                     || (!time.isOver() && revoke(time.strict(store)))) {
                 whenGone.run();
@@ -260,7 +260,7 @@ public final class KeptLease implements AutoCloseable {
                         .after(
                                 pauseNanos,
                                 () -> {
-                                    if (revoke(Patience.limited(store, REVOCATION_NANOS))
+                                    if (revoke(Deadline.limited(store, REVOCATION_NANOS))
                                             || ended.leastNanos() >= ttlNanos) {
                                         whenGone.run();
                                     } else {
@@ -277,7 +277,7 @@ public final class KeptLease implements AutoCloseable {
             view.leases().revoke(id);
             return true;
         } catch (ConcordException e) {
-            return !Patience.mayPass(store, e);
+            return !Deadline.isRetryable(store, e);
         }
     }
 }

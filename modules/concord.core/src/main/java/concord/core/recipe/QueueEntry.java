@@ -60,35 +60,35 @@ final class QueueEntry implements AutoCloseable {
 
     /// Joins the queue and waits until fewer than `permits` entries precede this one. Leaves the
     /// queue on timeout or failure. Once it has had a place, it waits through outages, and joins
-    /// again if it loses that place. Its requests end with its time; see [Patience#lenient].
+    /// again if it loses that place. Its requests end with its time; see [Deadline#lenient].
     ///
     /// @param ttl how long the entry survives its last keep-alive
     /// @return the entry, or empty on timeout
     static Optional<QueueEntry> acquire(
-            Store store, String prefix, Value value, Duration ttl, int permits, Duration patience) {
-        return acquire(store, prefix, value, ttl, new Queue("", any -> true, permits), patience);
+            Store store, String prefix, Value value, Duration ttl, int permits, Duration deadline) {
+        return acquire(store, prefix, value, ttl, new Queue("", any -> true, permits), deadline);
     }
 
     /// Joins a queue in which only some predecessors block this entry.
     static Optional<QueueEntry> acquire(
             Store store, String prefix, Value value, Duration ttl, Queue queue, Duration timeout) {
-        Patience patience = Patience.of(timeout);
+        Deadline deadline = Deadline.of(timeout);
         LongFunction<Put> put =
                 id -> Put.of(prefix + HexFormat.of().toHexDigits(id) + queue.mark, value).lease(id);
         boolean hasWaited = false;
         do {
-            Optional<Waiters.Seat> taken = Waiters.enter(store, prefix, patience);
+            Optional<Waiters.Slot> taken = Waiters.enter(store, prefix, deadline);
             if (taken.isEmpty()) {
                 break;
             }
-            try (Waiters.Seat seat = taken.get()) {
-                hasWaited |= seat.hasQueued;
+            try (Waiters.Slot slot = taken.get()) {
+                hasWaited |= slot.hasQueued;
                 QueueEntry queued =
                         store instanceof StoreFacade member && member.handler().grantsWithPut()
-                                ? joinInOneRound(member, queue, ttl, put, patience)
-                                : join(store, queue, ttl, put, seat, patience);
+                                ? joinInOneRound(member, queue, ttl, put, deadline)
+                                : join(store, queue, ttl, put, slot, deadline);
                 hasWaited = true;
-                if (queued.acquires(store, seat, patience)) {
+                if (queued.acquires(store, slot, deadline)) {
                     return Optional.of(queued);
                 }
             } catch (ConcordException.NotFound e) {
@@ -97,25 +97,25 @@ final class QueueEntry implements AutoCloseable {
                 if (!hasWaited) {
                     throw e;
                 }
-                patience.endure(store, e);
+                deadline.pauseOrThrow(store, e);
             }
-            patience.pause();
-        } while (!patience.isOver());
+            deadline.pause();
+        } while (!deadline.isOver());
         return Optional.empty();
     }
 
     /// Waits for this entry's turn, and leaves the queue unless that comes.
-    private boolean acquires(Store store, Waiters.Seat seat, Patience patience) {
+    private boolean acquires(Store store, Waiters.Slot slot, Deadline deadline) {
         boolean held = false;
         try {
-            if (seat.await(this, patience) == Places.Turn.GRANTED && isKept()) {
+            if (slot.await(this, deadline) == Places.Turn.GRANTED && isKept()) {
                 KeyWatch.start(store, key, revision, lease);
                 held = true;
             }
             return held;
         } finally {
             if (!held) {
-                seat.giveUp(lease);
+                slot.giveUp(lease);
             }
         }
     }
@@ -127,11 +127,11 @@ final class QueueEntry implements AutoCloseable {
             Queue queue,
             Duration ttl,
             LongFunction<Put> ofLease,
-            Patience patience) {
+            Deadline deadline) {
         long id = LEASE_IDS.nextLong(FIRST_LEASE_ID, 2 * FIRST_LEASE_ID);
         Put put = ofLease.apply(id);
         Stopwatch asked = Stopwatch.start();
-        Context options = ((StoreFacade) patience.lenient(member)).context();
+        Context options = ((StoreFacade) deadline.lenient(member)).context();
         Written written = member.handler().handle(new LeaseRequest.GrantAndPut(ttl, put), options);
         return new QueueEntry(
                 member.reading(Consistency.EVENTUAL),
@@ -147,15 +147,15 @@ final class QueueEntry implements AutoCloseable {
             Queue queue,
             Duration ttl,
             LongFunction<Put> ofLease,
-            Waiters.Seat seat,
-            Patience patience) {
-        KeptLease lease = KeptLease.grant(store, patience.lenient(store), ttl);
+            Waiters.Slot slot,
+            Deadline deadline) {
+        KeptLease lease = KeptLease.grant(store, deadline.lenient(store), ttl);
         try {
             Put put = ofLease.apply(lease.id());
-            long revision = patience.lenient(store).put(put).revision();
+            long revision = deadline.lenient(store).put(put).revision();
             return new QueueEntry(store, queue, put.key(), lease, revision);
         } catch (RuntimeException | Error e) {
-            seat.giveUp(lease); // a put that failed may have taken effect anyway
+            slot.giveUp(lease); // a put that failed may have taken effect anyway
             throw e;
         }
     }

@@ -33,20 +33,20 @@ public final class ReadWriteLock {
     /// Waits up to the given timeout to acquire the shared read lock.
     ///
     /// @return the held lock, or empty on timeout
-    public Optional<Lock.Held> read(Duration patience) {
-        return acquire(new QueueEntry.Queue(READS, key -> key.endsWith(WRITES), 1), patience);
+    public Optional<Lock.Held> read(Duration deadline) {
+        return acquire(new QueueEntry.Queue(READS, key -> key.endsWith(WRITES), 1), deadline);
     }
 
     /// Waits up to the given timeout to acquire the exclusive write lock.
     ///
     /// @return the held lock, or empty on timeout
-    public Optional<Lock.Held> write(Duration patience) {
-        return acquire(new QueueEntry.Queue(WRITES, any -> true, 1), patience);
+    public Optional<Lock.Held> write(Duration deadline) {
+        return acquire(new QueueEntry.Queue(WRITES, any -> true, 1), deadline);
     }
 
-    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration patience) {
+    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration deadline) {
         return QueueEntry.acquire(
-                        store, prefix, Value.of(Claim.thisProcess()), ttl, queue, patience)
+                        store, prefix, Value.of(Claim.thisProcess()), ttl, queue, deadline)
                 .map(Lock.Held::new);
     }
 }

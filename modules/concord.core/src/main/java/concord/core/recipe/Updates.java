@@ -46,7 +46,7 @@ final class Updates<T, R> {
 
     /// @param isSent whether it is part of an attempt that may write
     private record Call<T, R>(
-            T argument, Patience patience, CompletableFuture<R> result, AtomicBoolean isSent) {
+            T argument, Deadline deadline, CompletableFuture<R> result, AtomicBoolean isSent) {
 
         /// Joins an attempt, unless its caller has left. [#leave] writes and reads in the opposite
         /// order, so one of them sees the other.
@@ -90,11 +90,11 @@ final class Updates<T, R> {
 
     R call(Subject key, T argument) {
         // A wrapper does not tell its timeout, unless its views are those of the wrapped store.
-        Duration timeout = Patience.timeoutOf(key.store().reading(Consistency.STRONG));
+        Duration timeout = Deadline.timeoutOf(key.store().reading(Consistency.STRONG));
         var call =
                 new Call<T, R>(
                         argument,
-                        Patience.of(timeout),
+                        Deadline.of(timeout),
                         new CompletableFuture<>(),
                         new AtomicBoolean());
         if (isFirst(key, call)) {
@@ -105,7 +105,7 @@ final class Updates<T, R> {
             }
         }
         try {
-            return call.result().get(call.patience().leftNanos(), NANOSECONDS);
+            return call.result().get(call.deadline().leftNanos(), NANOSECONDS);
         } catch (TimeoutException e) {
             String message =
                     "the update of '%s' had to wait for others, and did not end within %d ms; %s"
@@ -159,7 +159,7 @@ final class Updates<T, R> {
 
     /// Completes the calls, unless the last one runs out of time or this thread is interrupted.
     private void update(Subject key, List<Call<T, R>> all) {
-        Patience last = all.getLast().patience();
+        Deadline last = all.getLast().deadline();
         // The view of a wrapper might bypass it.
         Supplier<Store> store =
                 () -> key.store() instanceof StoreFacade ? last.strict(key.store()) : key.store();

@@ -23,11 +23,11 @@ final class Waiters {
     private static final Map<Subject, Waiters> ALL = new HashMap<>();
 
     private final Subject subject;
-    private final Seats seats;
+    private final QueueSlots slots;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition hasRead = lock.newCondition();
 
-    /// Those with a seat and those that wait for one. Changed under the monitor of [#ALL].
+    /// Those with a slot and those that wait for one. Changed under the monitor of [#ALL].
     private volatile int threads;
 
     private boolean hasReader;
@@ -42,18 +42,18 @@ final class Waiters {
     private @Nullable Watcher watcher;
 
     /// The reader's: the time until it reads the queue again, whatever its watch says.
-    private Patience recheck = Patience.of(Patience.RECHECK);
+    private Deadline recheck = Deadline.of(Deadline.RECHECK);
 
     private Waiters(Subject subject, Store store) {
         this.subject = subject;
         this.places = new Places(subject.name());
-        this.seats = new Seats(store);
+        this.slots = new QueueSlots(store);
     }
 
-    /// Takes a seat.
+    /// Takes a slot.
     ///
     /// @return empty on timeout
-    static Optional<Seat> enter(Store store, String prefix, Patience patience) {
+    static Optional<Slot> enter(Store store, String prefix, Deadline deadline) {
         Waiters waiters;
         synchronized (ALL) {
             waiters =
@@ -62,15 +62,15 @@ final class Waiters {
             waiters.threads += 1;
         }
         try {
-            boolean isFree = waiters.seats.tryTake();
-            if (isFree || waiters.seats.take(patience)) {
-                return Optional.of(waiters.new Seat(store, !isFree));
+            boolean isFree = waiters.slots.tryTake();
+            if (isFree || waiters.slots.take(deadline)) {
+                return Optional.of(waiters.new Slot(store, !isFree));
             }
             waiters.leave();
             return Optional.empty();
         } catch (InterruptedException e) {
             waiters.leave();
-            throw Patience.interrupted(e);
+            throw Deadline.interrupted(e);
         }
     }
 
@@ -87,7 +87,7 @@ final class Waiters {
 
     /// One thread's part. It is taken before that thread joins the queue, and kept until its entry
     /// has acquired or is gone.
-    final class Seat implements AutoCloseable {
+    final class Slot implements AutoCloseable {
 
         private final Store store;
 
@@ -97,18 +97,18 @@ final class Waiters {
         private boolean wasBlocked;
         private boolean isGivenUp;
 
-        private Seat(Store store, boolean hasQueued) {
+        private Slot(Store store, boolean hasQueued) {
             this.store = store;
             this.hasQueued = hasQueued;
         }
 
         /// Waits until an entry acquires or is lost, or the time is over.
-        Turn await(QueueEntry entry, Patience patience) {
+        Turn await(QueueEntry entry, Deadline deadline) {
             while (entry.isKept()) {
                 try {
-                    Turn turn = step(entry, patience);
+                    Turn turn = step(entry, deadline);
                     if (turn == Turn.GRANTED) {
-                        seats.granted();
+                        slots.granted();
                     } else if (turn == Turn.LOST) {
                         isSuspect = true;
                     }
@@ -116,8 +116,8 @@ final class Waiters {
                         return turn;
                     }
                 } catch (ConcordException e) {
-                    patience.endure(store, e);
-                    if (patience.isOver()) {
+                    deadline.pauseOrThrow(store, e);
+                    if (deadline.isOver()) {
                         return Turn.BLOCKED;
                     }
                 }
@@ -127,8 +127,8 @@ final class Waiters {
 
         /// Returns the verdict, or else reads or waits for the reader and returns `UNKNOWN`.
         @SuppressWarnings("WaitNotInLoop") // the caller loops
-        private Turn step(QueueEntry entry, Patience patience) {
-            boolean isOver = patience.isOver();
+        private Turn step(QueueEntry entry, Deadline deadline) {
+            boolean isOver = deadline.isOver();
             Turn turn;
             lock.lock();
             try {
@@ -140,25 +140,25 @@ final class Waiters {
                     return Turn.BLOCKED;
                 }
                 if (!isOver && hasReader) {
-                    var unused = hasRead.awaitNanos(patience.slice().toNanos());
+                    var unused = hasRead.awaitNanos(deadline.slice().toNanos());
                     return Turn.UNKNOWN;
                 }
                 hasReader |= !isOver;
             } catch (InterruptedException e) {
-                throw Patience.interrupted(e);
+                throw Deadline.interrupted(e);
             } finally {
                 lock.unlock();
             }
             if (isOver) {
-                turn = Places.read(patience.lenient(entry.reads()), subject.name()).turnOf(entry);
+                turn = Places.read(deadline.lenient(entry.reads()), subject.name()).turnOf(entry);
                 return turn == Turn.UNKNOWN ? Turn.BLOCKED : noted(turn);
             }
             try {
                 Store view =
                         wasBlocked
-                                ? patience.strict(entry.reads())
-                                : patience.lenient(entry.reads());
-                read(view, entry, turn, patience);
+                                ? deadline.strict(entry.reads())
+                                : deadline.lenient(entry.reads());
+                read(view, entry, turn, deadline);
             } catch (ConcordException.Compacted e) {
                 forget();
             } catch (RuntimeException | Error e) {
@@ -176,16 +176,16 @@ final class Waiters {
         private Turn noted(Turn turn) {
             if (turn == Turn.BLOCKED) {
                 wasBlocked = true;
-                seats.blocked();
+                slots.blocked();
             }
             return turn;
         }
 
-        /// Leaves the queue. The seat stays taken until the store has confirmed that, so that slow
+        /// Leaves the queue. The slot stays taken until the store has confirmed that, so that slow
         /// revocations cannot pile up places.
         void giveUp(KeptLease lease) {
             isGivenUp = true;
-            lease.close(Patience.LEAVE, this::free);
+            lease.close(Deadline.LEAVE, this::free);
         }
 
         @Override
@@ -196,16 +196,16 @@ final class Waiters {
         }
 
         private void free() {
-            seats.release();
+            slots.release();
             leave();
         }
     }
 
-    private void read(Store view, QueueEntry entry, Turn turn, Patience patience) {
+    private void read(Store view, QueueEntry entry, Turn turn, Deadline deadline) {
         if (isSuspect || (watcher != null && recheck.isOver())) {
             forget();
         } else if (watcher != null) {
-            Optional<Changes> next = watcher.poll(patience.slice());
+            Optional<Changes> next = watcher.poll(deadline.slice());
             next.ifPresent(it -> change(() -> places.apply(it)));
         } else if (turn == Turn.UNKNOWN) {
             Places read = Places.read(view, subject.name());
@@ -214,7 +214,7 @@ final class Waiters {
                 follow(view); // rather than ask a lagging member again and again
             }
         } else if (threads == 1 && entry.queue().permits() == 1) {
-            awaitPredecessor(view, entry, patience);
+            awaitPredecessor(view, entry, deadline);
         } else {
             follow(view);
         }
@@ -222,22 +222,22 @@ final class Waiters {
 
     private void follow(Store view) {
         watcher = view.watch(Watch.prefix(subject.name()).from(places.revision() + 1));
-        recheck = Patience.of(Patience.RECHECK);
+        recheck = Deadline.of(Deadline.RECHECK);
     }
 
     /// A lone waiter watches and rechecks only one key, so that a release does not wake every
     /// process.
-    private void awaitPredecessor(Store view, QueueEntry entry, Patience patience) {
+    private void awaitPredecessor(Store view, QueueEntry entry, Deadline deadline) {
         Key ahead = places.predecessorOf(entry);
         Watch removal =
                 Watch.key(ahead)
                         .only(Change.Type.DELETE, Change.Type.EXPIRE)
                         .from(places.revision() + 1);
         try (Watcher narrow = view.watch(removal)) {
-            recheck = Patience.of(Patience.RECHECK);
-            while (threads == 1 && !patience.isOver() && entry.isKept()) {
-                if (narrow.poll(patience.slice()).isPresent()
-                        || (recheck.isOver() && !isLeased(patience.strict(entry.reads()), ahead))) {
+            recheck = Deadline.of(Deadline.RECHECK);
+            while (threads == 1 && !deadline.isOver() && entry.isKept()) {
+                if (narrow.poll(deadline.slice()).isPresent()
+                        || (recheck.isOver() && !isLeased(deadline.strict(entry.reads()), ahead))) {
                     forget();
                     return;
                 }
@@ -246,7 +246,7 @@ final class Waiters {
     }
 
     private boolean isLeased(Store view, Key key) {
-        recheck = Patience.of(Patience.RECHECK);
+        recheck = Deadline.of(Deadline.RECHECK);
         return view.get(key).filter(it -> it.lease().isPresent()).isPresent();
     }
 

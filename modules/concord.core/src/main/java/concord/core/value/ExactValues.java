@@ -38,7 +38,8 @@ final class ExactValues extends BeanDeserializerModifier {
     @Override
     public JsonDeserializer<?> modifyDeserializer(
             DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
-        Class<?> type = plain.handledType(); // the bean of a Long is that of a long
+        // BeanDescription does not distinguish Long from long.
+        Class<?> type = plain.handledType();
         return type != null && type.getPackageName().startsWith("java.") && type != Object.class
                 ? new Scalar(plain, type)
                 : plain;

@@ -59,7 +59,7 @@ class OutageTest {
     }
 
     @Test
-    void threadsThatWaitForASeatWaitThroughAnOutageToo() throws Exception {
+    void threadsThatWaitForASlotWaitThroughAnOutageToo() throws Exception {
         AtomicBoolean isOut = new AtomicBoolean();
         CountDownLatch refused = new CountDownLatch(100);
         Store cutOff =

@@ -90,7 +90,7 @@ class ProgressTest {
                 throw ConcordException.Timeout.ofRead(context.timeout());
             }
         } catch (InterruptedException e) {
-            throw Patience.interrupted(e);
+            throw Deadline.interrupted(e);
         }
     }
 
@@ -158,7 +158,7 @@ class ProgressTest {
                         store,
                         (request, _) -> {
                             if (request instanceof LeaseRequest.Revoke) {
-                                Patience.sleep(50_000_000);
+                                Deadline.sleep(50_000_000);
                             }
                         });
         try (Watcher queue = store.watch(Watch.all())) {
@@ -180,7 +180,7 @@ class ProgressTest {
     }
 
     @Test
-    void aPlaceThatCannotBeGivenUpKeepsItsSeat() throws Exception {
+    void aPlaceThatCannotBeGivenUpKeepsItsSlot() throws Exception {
         var _ = Recipe.LOCK.acquire(store, NEVER).orElseThrow();
         Store clinging =
                 Intercepted.store(

@@ -12,13 +12,13 @@ import java.util.concurrent.CountDownLatch;
 /// Limits the places that a process has in one queue, since each needs renewals while it waits.
 /// Further threads wait here, in order and without any request.
 ///
-/// The seats may all be taken by threads that are about to acquire, such as readers. A thread whose
-/// time is over goes on waiting behind those, since it would have acquired too.
-final class Seats {
+/// The slots may all be taken by threads that are about to acquire, such as readers. A thread whose
+/// deadline has passed keeps waiting behind those, since it would have acquired too.
+final class QueueSlots {
 
     private static final int COUNT = 64;
 
-    /// A thread that waits beyond its time looks this often whether that is still of use.
+    /// A thread that waits past its deadline checks this often whether the queue may be free.
     private static final long OVERTIME_NANOS = MILLISECONDS.toNanos(20);
 
     private final Store store;
@@ -27,14 +27,14 @@ final class Seats {
 
     /// Runs while the queue may be free: from the first thread's arrival and from each grant, until
     /// an entry is blocked or the store has been silent for the grace period.
-    private volatile Patience mayBeFree;
+    private volatile Deadline mayBeFree;
 
-    Seats(Store store) {
+    QueueSlots(Store store) {
         this.store = store;
-        this.mayBeFree = Patience.ofGrace(store);
+        this.mayBeFree = Deadline.ofGrace(store);
     }
 
-    /// Takes a seat if one is free.
+    /// Takes a slot if one is free.
     synchronized boolean tryTake() {
         if (free == 0) {
             return false;
@@ -43,10 +43,10 @@ final class Seats {
         return true;
     }
 
-    /// Waits for a seat.
+    /// Waits for a slot.
     ///
     /// @return false on timeout
-    boolean take(Patience patience) throws InterruptedException {
+    boolean take(Deadline deadline) throws InterruptedException {
         CountDownLatch ticket = new CountDownLatch(1);
         synchronized (this) {
             if (tryTake()) {
@@ -56,9 +56,9 @@ final class Seats {
         }
         boolean isTaken = false;
         try {
-            while (!isTaken && isOfUse(patience)) {
-                long nanos = Math.max(patience.leftNanos(), OVERTIME_NANOS);
-                isTaken = ticket.await(nanos, NANOSECONDS) && isOfUse(patience);
+            while (!isTaken && isWorthWaiting(deadline)) {
+                long nanos = Math.max(deadline.leftNanos(), OVERTIME_NANOS);
+                isTaken = ticket.await(nanos, NANOSECONDS) && isWorthWaiting(deadline);
             }
             return isTaken;
         } finally {
@@ -68,8 +68,8 @@ final class Seats {
         }
     }
 
-    private boolean isOfUse(Patience patience) {
-        return !patience.isOver() || !mayBeFree.isOver();
+    private boolean isWorthWaiting(Deadline deadline) {
+        return !deadline.isOver() || !mayBeFree.isOver();
     }
 
     private void withdraw(CountDownLatch ticket) {
@@ -82,7 +82,7 @@ final class Seats {
         }
     }
 
-    /// Passes a seat on to the next thread, or frees it.
+    /// Passes a slot on to the next thread, or frees it.
     void release() {
         CountDownLatch next;
         synchronized (this) {
@@ -95,13 +95,13 @@ final class Seats {
         next.countDown();
     }
 
-    /// Notes that a seated thread has acquired.
+    /// Notes that a thread with a slot has acquired.
     void granted() {
-        mayBeFree = Patience.ofGrace(store);
+        mayBeFree = Deadline.ofGrace(store);
     }
 
-    /// Notes that a seated thread has to wait, as every later one will.
+    /// Notes that a thread with a slot has to wait, as every later one will.
     void blocked() {
-        mayBeFree = Patience.of(Duration.ZERO);
+        mayBeFree = Deadline.of(Duration.ZERO);
     }
 }

@@ -11,10 +11,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// One leadership of a candidate, with the threads that work under it.
-final class Term {
+final class Tenure {
 
-    /// The terms under which a thread works, outermost first.
-    private static final ThreadLocal<List<Term>> ENTERED = ThreadLocal.withInitial(ArrayList::new);
+    /// The tenures under which a thread works, outermost first.
+    private static final ThreadLocal<List<Tenure>> ENTERED = ThreadLocal.withInitial(ArrayList::new);
 
     private final Leadership leadership;
     private final ReentrantLock lock = new ReentrantLock();
@@ -25,7 +25,7 @@ final class Term {
 
     private volatile boolean ended;
 
-    Term(Leadership leadership) {
+    Tenure(Leadership leadership) {
         this.leadership = leadership;
     }
 
@@ -39,7 +39,7 @@ final class Term {
 
     /// Runs work on this thread, which [#end] interrupts.
     ///
-    /// @return false if the term had ended, so that the work did not start
+    /// @return false if the tenure had ended, so that the work did not start
     boolean run(LeaderWork work) {
         if (!enter()) {
             return false;
@@ -72,7 +72,7 @@ final class Term {
         lock.lock();
         try {
             workers.remove(Thread.currentThread());
-            List<Term> outer = ENTERED.get();
+            List<Tenure> outer = ENTERED.get();
             outer.removeLast();
             // The interrupt was meant for this work, unless its caller is work that must end too.
             if (ended && Thread.interrupted() && outer.stream().anyMatch(it -> it.ended)) {
@@ -109,7 +109,7 @@ final class Term {
         }
     }
 
-    /// Ends the term and resigns, whatever its threads do.
+    /// Ends the tenure and resigns, whatever its threads do.
     void abandon() {
         end();
         leadership.close();
@@ -142,7 +142,7 @@ final class Term {
     ///
     /// @return the names of the threads that still work after the limit
     List<String> awaitWorkers(Duration limit) {
-        long deadline = Patience.of(limit).deadline();
+        long deadline = Deadline.of(limit).atNanos();
         lock.lock();
         try {
             while (!workers.isEmpty() && deadline - System.nanoTime() > 0) {

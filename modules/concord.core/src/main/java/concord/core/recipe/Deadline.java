@@ -4,18 +4,19 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import concord.core.ConcordException;
+import concord.core.Settings;
 import concord.core.Store;
 import concord.core.facade.StoreFacade;
 import java.time.Duration;
 
-/// The time that a waiter has left.
+/// The time at which a waiter gives up.
 ///
-/// @param deadline by [System#nanoTime]
-record Patience(long deadline) {
+/// @param atNanos by [System#nanoTime]
+record Deadline(long atNanos) {
 
     private static final long LONGEST_NANOS = Long.MAX_VALUE / 2;
 
-    /// A waiter looks this often whether it still has its place.
+    /// A waiter checks this often whether it still has its place.
     private static final long SLICE_NANOS = MILLISECONDS.toNanos(500);
 
     private static final long RETRY_NANOS = MILLISECONDS.toNanos(200);
@@ -24,7 +25,7 @@ record Patience(long deadline) {
     /// without waiting.
     private static final long GRACE_NANOS = MILLISECONDS.toNanos(1500);
 
-    private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(5);
+    
 
     /// A watch can be silent, so a waiter also reads what it waits for at this interval.
     static final Duration RECHECK = Duration.ofSeconds(3);
@@ -32,13 +33,13 @@ record Patience(long deadline) {
     /// The time that a waiter spends on leaving its queue, before that goes on in the background.
     static final Duration LEAVE = Duration.ofSeconds(1);
 
-    static Patience of(Duration timeout) {
+    static Deadline of(Duration timeout) {
         long nanos = Math.clamp(NANOSECONDS.convert(timeout), 0, LONGEST_NANOS);
-        return new Patience(System.nanoTime() + nanos);
+        return new Deadline(System.nanoTime() + nanos);
     }
 
     long leftNanos() {
-        return Math.max(0, deadline - System.nanoTime());
+        return Math.max(0, atNanos - System.nanoTime());
     }
 
     boolean isOver() {
@@ -50,7 +51,7 @@ record Patience(long deadline) {
         return Duration.ofNanos(Math.min(leftNanos(), SLICE_NANOS));
     }
 
-    /// Returns a view of a store whose requests end when this time is over.
+    /// Returns a view of a store whose requests end when this deadline passes.
     Store strict(Store store) {
         return limited(store, leftNanos());
     }
@@ -60,7 +61,7 @@ record Patience(long deadline) {
         return limited(store, Math.max(leftNanos(), graceNanos(store)));
     }
 
-    static Patience ofGrace(Store store) {
+    static Deadline ofGrace(Store store) {
         return of(Duration.ofNanos(graceNanos(store)));
     }
 
@@ -77,20 +78,20 @@ record Patience(long deadline) {
                 : store;
     }
 
-    /// Returns the timeout of a store, or the usual one if it does not tell.
+    /// Returns the timeout of a store, or the default for a store that is not Concord's own.
     static Duration timeoutOf(Store store) {
-        return store instanceof StoreFacade own ? own.context().timeout() : USUAL_TIMEOUT;
+        return store instanceof StoreFacade own ? own.context().timeout() : Settings.OPERATION_TIMEOUT.defaultValue();
     }
 
     /// Whether a request that has failed may succeed later.
-    static boolean mayPass(Store store, ConcordException failure) {
+    static boolean isRetryable(Store store, ConcordException failure) {
         return failure.isTransient() && !(store instanceof StoreFacade own && own.handler().hasEnded());
     }
 
-    /// Pauses after a failure that may pass, and throws any other. Only Concord's own stores can
+    /// Pauses after a transient failure, and throws any other. Only Concord's own stores can
     /// tell an outage from their end, so a failure of another is thrown while there is time left.
-    void endure(Store store, ConcordException failure) {
-        if (!mayPass(store, failure)
+    void pauseOrThrow(Store store, ConcordException failure) {
+        if (!isRetryable(store, failure)
                 || Thread.currentThread().isInterrupted()
                 || !(store instanceof StoreFacade || isOver())) {
             throw failure;
