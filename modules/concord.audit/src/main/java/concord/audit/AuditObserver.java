@@ -31,7 +31,7 @@ final class AuditObserver implements Observer, OperationObserver {
 
     private final boolean reads;
     private final boolean waits;
-    private final Duration patience;
+    private final Duration timeout;
     private final AuditQueue queue;
     private final AuditWriter writer;
     private final InstantSource clock;
@@ -47,7 +47,7 @@ final class AuditObserver implements Observer, OperationObserver {
             Journal journal) {
         this.reads = settings.get(AuditProvider.READS);
         this.waits = settings.get(AuditProvider.WHEN_FULL) == AuditProvider.WhenFull.WAIT;
-        this.patience = settings.get(Settings.OPERATION_TIMEOUT);
+        this.timeout = settings.get(Settings.OPERATION_TIMEOUT);
         this.queue = new AuditQueue(settings.get(AuditProvider.QUEUE_MAX));
         this.clock = clock;
         this.lock = lock;
@@ -210,7 +210,7 @@ final class AuditObserver implements Observer, OperationObserver {
             return;
         }
         try {
-            if (failure == null && queue.take(patience.toNanos(), () -> writer.failure() != null)) {
+            if (failure == null && queue.take(timeout.toNanos(), () -> writer.failure() != null)) {
                 return;
             }
         } catch (InterruptedException e) {
@@ -222,7 +222,7 @@ final class AuditObserver implements Observer, OperationObserver {
         throw failure == null
                 ? new ConcordException.Overloaded(
                         "the audit trail could not keep up for "
-                                + patience.toMillis()
+                                + timeout.toMillis()
                                 + " ms (audit.queue-max-events); nothing was done")
                 : new ConcordException.Unavailable(
                         failure

@@ -44,13 +44,13 @@ final class Calls {
 
     /// Makes a unary call.
     <Q, R> R ask(MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
-        return call(repeat, budget, (attempt, patience) -> ask(attempt, method, request, patience));
+        return call(repeat, budget, (attempt, timeout) -> ask(attempt, method, request, timeout));
     }
 
     private <Q, R> R ask(
-            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
+            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long timeoutNanos) {
         CallOptions options =
-                attempt.options().withDeadlineAfter(patienceNanos, TimeUnit.NANOSECONDS);
+                attempt.options().withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS);
         return send(attempt, method, options, request).only();
     }
 
@@ -58,13 +58,13 @@ final class Calls {
     <Q, R> ResponseStream<R> open(
             MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
         return call(
-                repeat, budget, (attempt, patience) -> open(attempt, method, request, patience));
+                repeat, budget, (attempt, timeout) -> open(attempt, method, request, timeout));
     }
 
     private <Q, R> ResponseStream<R> open(
-            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long patienceNanos) {
+            Attempt attempt, MethodDescriptor<Q, R> method, Q request, long timeoutNanos) {
         var incoming = send(attempt, method, attempt.options(), request);
-        incoming.awaitFirst(patienceNanos);
+        incoming.awaitFirst(timeoutNanos);
         return incoming;
     }
 
@@ -79,7 +79,7 @@ final class Calls {
         return call(
                 Repeat.READ,
                 budget,
-                (attempt, patience) -> open(attempt, method, request, patience).rest(budget));
+                (attempt, timeout) -> open(attempt, method, request, timeout).rest(budget));
     }
 
     /// Uploads a file to the current server and waits for the response. The input cannot be read
@@ -144,10 +144,10 @@ final class Calls {
 
     /// Tests a connection before a call that cannot be repeated is risked on it. That call is made
     /// even if no member is ready, since a full store must still take deletions.
-    private void tryOut(Attempt attempt, long patienceNanos) {
+    private void tryOut(Attempt attempt, long timeoutNanos) {
         try {
             if (!HealthCheck.isServing(
-                    ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), patienceNanos))) {
+                    ask(attempt, HealthCheck.METHOD, Empty.getDefaultInstance(), timeoutNanos))) {
                 attempt.awaitRivals();
             }
         } catch (StatusRuntimeException e) {

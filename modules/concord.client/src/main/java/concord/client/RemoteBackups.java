@@ -32,7 +32,7 @@ final class RemoteBackups {
     private static final int PIECE_BYTES = 32 << 10;
 
     /// Long, because the server writes the whole backup before it sends the first byte.
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Remote remote;
 
@@ -78,11 +78,11 @@ final class RemoteBackups {
                         BackupGrpc.getCreateMethod(),
                         request,
                         Repeat.UNSEEN_WRITE, // a retry would add a backup
-                        Budget.of(PATIENCE));
+                        Budget.of(TIMEOUT));
     }
 
     private static Backup first(ResponseStream<CreateBackupResponse> incoming) {
-        return Backups.backup(incoming.waited(PATIENCE).orElseThrow().getFile());
+        return Backups.backup(incoming.waited(TIMEOUT).orElseThrow().getFile());
     }
 
     private record IncomingBackup(
@@ -117,7 +117,7 @@ final class RemoteBackups {
 
         private boolean fill() throws IOException {
             while (piece.available() == 0) {
-                Optional<CreateBackupResponse> next = incoming.waited(PATIENCE);
+                Optional<CreateBackupResponse> next = incoming.waited(TIMEOUT);
                 if (next.isEmpty()) {
                     return false;
                 }

@@ -119,8 +119,8 @@ final class RemoteWatcher implements Watcher {
     }
 
     @Override
-    public Optional<Changes> poll(Duration patience) {
-        Budget budget = Budget.of(patience);
+    public Optional<Changes> poll(Duration timeout) {
+        Budget budget = Budget.of(timeout);
         while (true) {
             check();
             ResponseStream<WatchResponse> from = incoming;
@@ -165,8 +165,8 @@ final class RemoteWatcher implements Watcher {
                             ? Math.max(budget.leftNanos(), BACKLOG_NANOS)
                             : budget.leftNanos();
             followsHeartbeat = false;
-            long patience = Math.min(left, silenceLeftNanos(from));
-            Optional<WatchResponse> message = from.next(patience);
+            long timeout = Math.min(left, silenceLeftNanos(from));
+            Optional<WatchResponse> message = from.next(timeout);
             if (message.isPresent()) {
                 return receive(from, message.get());
             }

@@ -69,10 +69,10 @@ final class ResponseStream<R> implements AutoCloseable {
     /// Waits for the first response, which [#next] then returns.
     ///
     /// @throws StatusRuntimeException on timeout, or if the call ends first
-    void awaitFirst(long patienceNanos) {
+    void awaitFirst(long timeoutNanos) {
         try {
             first =
-                    next(patienceNanos)
+                    next(timeoutNanos)
                             .orElseThrow(() ->
                                     Status.UNAVAILABLE
                                             .withDescription(
@@ -108,14 +108,14 @@ final class ResponseStream<R> implements AutoCloseable {
     /// @throws StatusRuntimeException if the call fails or the thread is interrupted; the interrupt
     ///   status is preserved
     /// @throws TimeoutException if no response arrives in time
-    Optional<R> next(long patienceNanos) throws TimeoutException {
+    Optional<R> next(long timeoutNanos) throws TimeoutException {
         @Nullable R early = first;
         if (early != null) {
             first = null;
             return Optional.of(early);
         }
         try {
-            return Optional.ofNullable(read(patienceNanos));
+            return Optional.ofNullable(read(timeoutNanos));
         } catch (StatusException e) {
             throw new StatusRuntimeException(e.getStatus(), trailers.get());
         } catch (InterruptedException e) {
@@ -125,9 +125,9 @@ final class ResponseStream<R> implements AutoCloseable {
         }
     }
 
-    private @Nullable R read(long patienceNanos)
+    private @Nullable R read(long timeoutNanos)
             throws StatusException, InterruptedException, TimeoutException {
-        Budget budget = Budget.of(Duration.ofNanos(patienceNanos));
+        Budget budget = Budget.of(Duration.ofNanos(timeoutNanos));
         while (true) {
             try {
                 long wait = Math.clamp(budget.leftNanos(), 0, attempt.waitNanos());
@@ -149,12 +149,12 @@ final class ResponseStream<R> implements AutoCloseable {
     /// Waits for the next response; returns empty at the end of the stream.
     ///
     /// @throws ConcordException if the call fails or times out
-    Optional<R> waited(Duration patience) {
+    Optional<R> waited(Duration timeout) {
         try {
-            return next(patience.toNanos());
+            return next(timeout.toNanos());
         } catch (TimeoutException e) {
             close();
-            throw ConcordException.Timeout.ofRead(patience);
+            throw ConcordException.Timeout.ofRead(timeout);
         } catch (StatusRuntimeException e) {
             throw Failures.of(e.getStatus(), e.getTrailers());
         }

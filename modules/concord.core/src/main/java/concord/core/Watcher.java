@@ -24,7 +24,7 @@ public interface Watcher extends AutoCloseable {
     /// @throws ConcordException.Compacted if the next revision has been compacted
     /// @throws ConcordException.Unavailable if the watcher or the store is closed, or the thread is
     ///   interrupted
-    Optional<Changes> poll(Duration patience);
+    Optional<Changes> poll(Duration timeout);
 
     /// Returns the revision up to which all matching changes have been delivered. A watch that
     /// starts after it misses nothing. It also advances past revisions without a match, so a saved

@@ -107,11 +107,11 @@ final class RpcTable {
                             .setFullMethodName(service + '/' + name)
                             .setType(type)
                             .build();
-            var patience =
+            var stallLimit =
                     type == MethodType.BIDI_STREAMING
-                            ? Method.Patience.ENDLESS
-                            : Method.Patience.A_MINUTE;
-            rpcs.add(new Rpc(prefix + path, empty, new Method<>(descriptor, logic, patience)));
+                            ? Method.StallLimit.ENDLESS
+                            : Method.StallLimit.A_MINUTE;
+            rpcs.add(new Rpc(prefix + path, empty, new Method<>(descriptor, logic, stallLimit)));
             return this;
         }
     }

@@ -39,8 +39,8 @@ public final class HttpEndpoint implements Endpoint {
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int FRAME_MAX_BYTES = 512 << 10;
 
-    public static final Patience PATIENCE =
-            new Patience(
+    public static final Timeouts TIMEOUTS =
+            new Timeouts(
                     Duration.ofMinutes(5),
                     Duration.ofSeconds(30),
                     Duration.ofMinutes(5),
@@ -60,10 +60,10 @@ public final class HttpEndpoint implements Endpoint {
     /// @param checkPeriod how often the timeouts are checked
     /// @param stall how long a transfer may stand still while others need its memory; less than the
     ///   five seconds that clients commonly wait
-    public record Patience(
+    public record Timeouts(
             Duration idle, Duration head, Duration body, Duration checkPeriod, Duration stall) {
 
-        public Patience(Duration idle, Duration head, Duration body, Duration checkPeriod) {
+        public Timeouts(Duration idle, Duration head, Duration body, Duration checkPeriod) {
             this(idle, head, body, checkPeriod, Duration.ofSeconds(3));
         }
     }
@@ -100,11 +100,11 @@ public final class HttpEndpoint implements Endpoint {
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
     public static HttpEndpoint start(Settings settings, Concord concord) {
-        return start(settings, concord, PATIENCE);
+        return start(settings, concord, TIMEOUTS);
     }
 
     /// Starts to serve a store with the given timeouts.
-    public static HttpEndpoint start(Settings settings, Concord concord, Patience patience) {
+    public static HttpEndpoint start(Settings settings, Concord concord, Timeouts timeouts) {
         return start(
                 settings,
                 address(settings),
@@ -114,7 +114,7 @@ public final class HttpEndpoint implements Endpoint {
                         GrpcServices.methods(concord),
                         concord.requests(),
                         concord::heldBytes),
-                patience);
+                timeouts);
     }
 
     /// Starts to serve another protocol on a port of its own, together with gRPC health checks.
@@ -139,7 +139,7 @@ public final class HttpEndpoint implements Endpoint {
                 address,
                 tls.flatMap(it -> it.of(settings, concord::tlsLoaded)),
                 served,
-                PATIENCE);
+                TIMEOUTS);
     }
 
     /// The content of a listener.
@@ -163,19 +163,19 @@ public final class HttpEndpoint implements Endpoint {
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
     static HttpEndpoint start(Settings settings, List<Route> table) {
-        return start(settings, table, PATIENCE);
+        return start(settings, table, TIMEOUTS);
     }
 
     /// Starts to serve these routes with the given timeouts.
     ///
     /// @throws ConcordException.OpenFailed when it cannot listen
-    static HttpEndpoint start(Settings settings, List<Route> table, Patience patience) {
+    static HttpEndpoint start(Settings settings, List<Route> table, Timeouts timeouts) {
         return start(
                 settings,
                 table,
                 new MethodTable(List.of(), List.of()),
                 RequestObserver.NONE,
-                patience);
+                timeouts);
     }
 
     /// Starts to serve these routes and these calls.
@@ -186,13 +186,13 @@ public final class HttpEndpoint implements Endpoint {
             List<Route> table,
             MethodTable calls,
             RequestObserver observer,
-            Patience patience) {
+            Timeouts timeouts) {
         return start(
                 settings,
                 address(settings),
                 ListenerTls.HTTP.of(settings, unobserved -> {}),
                 new Served(table, calls, observer, () -> 0),
-                patience);
+                timeouts);
     }
 
     private static HttpEndpoint start(
@@ -200,7 +200,7 @@ public final class HttpEndpoint implements Endpoint {
             ListenAddress address,
             Optional<Tls> tls,
             Served served,
-            Patience patience) {
+            Timeouts timeouts) {
         InetSocketAddress listen = address.checked();
         RequestObserver observer = served.observer();
         long bodyMaxBytes = settings.get(Settings.VALUE_MAX_BYTES) + ENVELOPE_BYTES;
@@ -210,10 +210,10 @@ public final class HttpEndpoint implements Endpoint {
                         Math.max(
                                 settings.get(HttpEndpointProvider.REQUESTS_MAX_BYTES),
                                 bodyMaxBytes),
-                        patience.stall());
+                        timeouts.stall());
         var routes =
                 new Routes(
-                        served.routes(), unrouted, observer, room, bodyMaxBytes, patience.body());
+                        served.routes(), unrouted, observer, room, bodyMaxBytes, timeouts.body());
         leaveDeserializationAlone();
         int wanted =
                 ConnectionLimiter.limit(
@@ -226,9 +226,9 @@ public final class HttpEndpoint implements Endpoint {
         config.useNio(tls.isPresent());
         GrpcConnections grpc =
                 new GrpcConnections(
-                        http2(), served.calls(), bodyMaxBytes, patience.body(), observer, room);
+                        http2(), served.calls(), bodyMaxBytes, timeouts.body(), observer, room);
         var timer = new HelidonTimer();
-        var port = new SharedPort(http1(patience, bodyMaxBytes), grpc, limiter, timer);
+        var port = new SharedPort(http1(timeouts, bodyMaxBytes), grpc, limiter, timer);
         config.maxPayloadSize(-1) // checked per route, because some have no limit
                 .addConnectionSelector(port)
                 .directHandlers(unrouted.handlers())
@@ -254,7 +254,7 @@ public final class HttpEndpoint implements Endpoint {
                         address.host(),
                         it -> {
                             try (limiter) {
-                                it.keep(config, port, patience);
+                                it.keep(config, port, timeouts);
                             }
                         });
         endpoint.keeper.start();
@@ -262,11 +262,11 @@ public final class HttpEndpoint implements Endpoint {
     }
 
     /// Closes idle connections, and reports a listener that has ended.
-    private void keep(GuardedConfig config, SharedPort port, Patience patience) {
+    private void keep(GuardedConfig config, SharedPort port, Timeouts timeouts) {
         try {
             while (config.isListening()) {
-                port.closeIdle(patience.idle());
-                Thread.sleep(patience.checkPeriod());
+                port.closeIdle(timeouts.idle());
+                Thread.sleep(timeouts.checkPeriod());
             }
         } catch (InterruptedException closed) {
             return;
@@ -291,7 +291,7 @@ public final class HttpEndpoint implements Endpoint {
                 .protocolsDiscoverServices(false);
     }
 
-    private static LingeringHttp1 http1(Patience patience, long bodyMaxBytes) {
+    private static LingeringHttp1 http1(Timeouts timeouts, long bodyMaxBytes) {
         Http1Config.Builder http1 =
                 Http1Config.builder()
                         .maxPrologueLength(UnroutedFailures.REQUEST_LINE_MAX_BYTES)
@@ -300,7 +300,7 @@ public final class HttpEndpoint implements Endpoint {
                         .validatePrologue(false) // QueryParameters gives better errors
                         .sendKeepAliveHeader(false);
         return new LingeringHttp1(
-                http1, patience.head(), patience.body(), Math.toIntExact(bodyMaxBytes));
+                http1, timeouts.head(), timeouts.body(), Math.toIntExact(bodyMaxBytes));
     }
 
     /// With a maximum frame size above a quarter of the window, Helidon returns flow-control credit

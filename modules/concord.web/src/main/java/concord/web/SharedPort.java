@@ -36,7 +36,7 @@ final class SharedPort implements ServerConnectionSelector {
     private static final int ENHANCE_YOUR_CALM = 11;
 
     /// The idle timeout of a connection over the limit.
-    private static final Duration PATIENCE_BEYOND = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT_BEYOND = Duration.ofSeconds(5);
 
     private final ServerConnectionSelector http1;
     private final ServerConnectionSelector http2;
@@ -183,7 +183,7 @@ final class SharedPort implements ServerConnectionSelector {
         boolean isIdleFor(Duration limit) {
             Duration age = Duration.ofNanos(System.nanoTime() - begun);
             ServerConnection connection = told;
-            return (isBeyond && age.compareTo(PATIENCE_BEYOND) > 0)
+            return (isBeyond && age.compareTo(TIMEOUT_BEYOND) > 0)
                     || (connection == null ? age : connection.idleTime()).compareTo(limit) > 0;
         }
 

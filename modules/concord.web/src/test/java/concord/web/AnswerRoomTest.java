@@ -203,7 +203,7 @@ class AnswerRoomTest {
                 HttpEndpoint.start(
                         Settings.builder().set(HttpEndpointProvider.PORT, 0).build(),
                         List.of(route),
-                        new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN));
+                        new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN));
         try (Wire slow = new Wire(endpoint.address())) {
             slow.send("GET /api/v1/large HTTP/1.1\nHost: test\n\n");
             held.await();

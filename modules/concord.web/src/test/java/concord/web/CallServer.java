@@ -59,7 +59,7 @@ public final class CallServer implements AutoCloseable {
                         List.of(),
                         calls.apply(concord),
                         concord.requests(),
-                        HttpEndpoint.PATIENCE);
+                        HttpEndpoint.TIMEOUTS);
         channel = channel();
     }
 

@@ -31,7 +31,7 @@ class IdleConnectionsTest {
                 List.of(Route.get("/long", this::answerWhenDone), Route.get("/", _ -> answer()));
         HttpEndpoint endpoint =
                 HttpEndpoint.start(
-                        settings, routes, new HttpEndpoint.Patience(SHORT, SHORT, SHORT, OFTEN));
+                        settings, routes, new HttpEndpoint.Timeouts(SHORT, SHORT, SHORT, OFTEN));
         try (Wire busy = new Wire(endpoint.address())) {
             busy.send("GET /api/v1/long HTTP/1.1\nHost: test\n\n");
             asked.await();
@@ -52,23 +52,23 @@ class IdleConnectionsTest {
 
     @Test
     void areClosedWhenTheHeadersOfARequestDoNotEnd() throws Exception {
-        var patience = new HttpEndpoint.Patience(NEVER, SHORT, NEVER, OFTEN);
-        assertCut(patience, "GET /api/v1/ HTTP/1.1\nHost: test\n", "X-More: 1\n");
+        var timeouts = new HttpEndpoint.Timeouts(NEVER, SHORT, NEVER, OFTEN);
+        assertCut(timeouts, "GET /api/v1/ HTTP/1.1\nHost: test\n", "X-More: 1\n");
     }
 
     @Test
     void areClosedWhenTheBodyOfARequestDoesNotEnd() throws Exception {
-        var patience = new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN);
+        var timeouts = new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN);
         assertCut(
-                patience,
+                timeouts,
                 "GET /api/v1/body HTTP/1.1\nHost: test\nContent-Length: 1000000\n\n",
                 "x");
     }
 
     @Test
     void areClosedWhenABodyThatNoRouteReadsDoesNotEnd() throws Exception {
-        var patience = new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN);
-        assertCut(patience, "GET /api/v1/ HTTP/1.1\nHost: test\nContent-Length: 1000000\n\n", "x");
+        var timeouts = new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN);
+        assertCut(timeouts, "GET /api/v1/ HTTP/1.1\nHost: test\nContent-Length: 1000000\n\n", "x");
     }
 
     @Test
@@ -78,7 +78,7 @@ class IdleConnectionsTest {
                 HttpEndpoint.start(
                         settings,
                         List.of(Route.get("/", _ -> answer())),
-                        new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN));
+                        new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN));
         try (Wire wire = new Wire(endpoint.address())) {
             wire.send("GET /api/v1/ HTTP/1.1\nHost: test\nContent-Length: 1\n\n");
             assertEquals(200, wire.receive().status());
@@ -89,14 +89,14 @@ class IdleConnectionsTest {
     }
 
     /// Asserts that a trickling client is disconnected while another client is not.
-    private static void assertCut(HttpEndpoint.Patience patience, String beginning, String more)
+    private static void assertCut(HttpEndpoint.Timeouts timeouts, String beginning, String more)
             throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         List<Route> routes =
                 List.of(
                         Route.get("/", _ -> answer()),
                         Route.get("/body", it -> answer(it.body(1_000_000))));
-        HttpEndpoint endpoint = HttpEndpoint.start(settings, routes, patience);
+        HttpEndpoint endpoint = HttpEndpoint.start(settings, routes, timeouts);
         try (Wire slow = new Wire(endpoint.address());
                 Wire other = new Wire(endpoint.address())) {
             slow.send(beginning);

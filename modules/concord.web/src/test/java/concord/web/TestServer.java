@@ -53,29 +53,29 @@ final class TestServer implements AutoCloseable {
     }
 
     private TestServer(Concord concord, boolean ownsConcord, HttpClient client) {
-        this(concord, ownsConcord, client, HttpEndpoint.PATIENCE);
+        this(concord, ownsConcord, client, HttpEndpoint.TIMEOUTS);
     }
 
     private TestServer(
             Concord concord,
             boolean ownsConcord,
             HttpClient client,
-            HttpEndpoint.Patience patience) {
+            HttpEndpoint.Timeouts timeouts) {
         this.client = client;
         this.concord = concord;
         this.ownsConcord = ownsConcord;
         Settings anyPort = concord.settings().toBuilder().set(HttpEndpointProvider.PORT, 0).build();
-        endpoint = HttpEndpoint.start(anyPort, concord, patience);
+        endpoint = HttpEndpoint.start(anyPort, concord, timeouts);
     }
 
     /// A server that gives a transfer this long before its memory may go to others.
     static TestServer withStall(Settings settings, Duration stall) {
-        var usual = HttpEndpoint.PATIENCE;
+        var usual = HttpEndpoint.TIMEOUTS;
         return new TestServer(
                 Concord.inMemory(settings),
                 true,
                 HttpClient.newHttpClient(),
-                new HttpEndpoint.Patience(
+                new HttpEndpoint.Timeouts(
                         usual.idle(), usual.head(), usual.body(), usual.checkPeriod(), stall));
     }
 

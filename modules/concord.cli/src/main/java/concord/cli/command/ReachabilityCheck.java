@@ -15,7 +15,7 @@ import java.util.List;
 /// cluster may be electing a leader.
 public final class ReachabilityCheck {
 
-    private static final int PATIENCE_MILLIS = 1000;
+    private static final int TIMEOUT_MILLIS = 1000;
 
     private ReachabilityCheck() {}
 
@@ -27,7 +27,7 @@ public final class ReachabilityCheck {
         for (Endpoint endpoint : Endpoint.list(endpoints)) {
             String host = endpoint.host();
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(host, endpoint.port()), PATIENCE_MILLIS);
+                socket.connect(new InetSocketAddress(host, endpoint.port()), TIMEOUT_MILLIS);
                 return;
             } catch (ConnectException e) {
                 refused.add(endpoint + " refuses connections");

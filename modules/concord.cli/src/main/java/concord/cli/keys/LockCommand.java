@@ -32,7 +32,7 @@ public final class LockCommand {
     private static final int NOT_HELD = 75;
 
     /// The grace period for the program to terminate.
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
 
     private LockCommand() {}
 
@@ -67,7 +67,7 @@ public final class LockCommand {
         Thread atExit =
                 new Thread(() -> {
                     worker.interrupt();
-                    ended.completeOnTimeout(false, 2 * PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+                    ended.completeOnTimeout(false, 2 * TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
                 });
         Runtime.getRuntime().addShutdownHook(atExit);
         try {
@@ -187,7 +187,7 @@ public final class LockCommand {
                         all.stream()
                                 .map(ProcessHandle::onExit)
                                 .toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
         all.forEach(ProcessHandle::destroyForcibly);
     }

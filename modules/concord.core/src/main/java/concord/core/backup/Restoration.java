@@ -20,12 +20,12 @@ final class Restoration {
     private static final int LEVEL = 1;
 
     /// Matches the time after which members discard an abandoned restore.
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /// The last entry builds the whole state, on every member.
-    private static final Duration COMMIT_PATIENCE = Duration.ofMinutes(10);
+    private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration ABORT_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final Calls calls;
     private final long size;
@@ -41,7 +41,7 @@ final class Restoration {
     ///
     /// @param check runs before each later step, while no other restore can, and aborts by throwing
     Reply.Counted run(InputStream file, Runnable check) throws IOException {
-        Reply begun = calls.write(new RestoreCommand.Begin(id, size), reply -> reply, PATIENCE);
+        Reply begun = calls.write(new RestoreCommand.Begin(id, size), reply -> reply, TIMEOUT);
         if (!(begun instanceof Reply.Done)) {
             throw new ConcordException.Internal(
                     "unexpected reply to the start of a restore: " + begun, null);
@@ -59,12 +59,12 @@ final class Restoration {
                         new RestoreCommand.Append(
                                 id, offset, StoredValue.raw(piece).deflated(LEVEL)),
                         reply -> reply,
-                        PATIENCE);
+                        TIMEOUT);
                 offset += piece.length;
             }
             check.run();
             return calls.write(
-                    new RestoreCommand.Commit(id), reply -> (Reply.Counted) reply, COMMIT_PATIENCE);
+                    new RestoreCommand.Commit(id), reply -> (Reply.Counted) reply, COMMIT_TIMEOUT);
         } catch (IOException | RuntimeException | Error e) {
             abort(e);
             throw e;
@@ -75,7 +75,7 @@ final class Restoration {
     private void abort(Throwable why) {
         boolean interrupted = Thread.interrupted(); // send the abort even if interrupted
         try {
-            calls.write(new RestoreCommand.Abort(id), reply -> reply, ABORT_PATIENCE);
+            calls.write(new RestoreCommand.Abort(id), reply -> reply, ABORT_TIMEOUT);
         } catch (RuntimeException e) {
             why.addSuppressed(e); // the chunks will expire
         } finally {

@@ -52,8 +52,8 @@ final class GuardedWatcher implements SignallingWatcher {
     }
 
     @Override
-    public Optional<Changes> poll(Duration patience) {
-        return checked(() -> watcher.poll(patience));
+    public Optional<Changes> poll(Duration timeout) {
+        return checked(() -> watcher.poll(timeout));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class RestoreInterpreter {
                             + " of "
                             + staging.size()
                             + " bytes. Try again when it has finished, or has been idle for "
-                            + Staging.PATIENCE_MILLIS / 1_000
+                            + Staging.TIMEOUT_MILLIS / 1_000
                             + " s");
         }
         return done();
@@ -117,7 +117,7 @@ final class RestoreInterpreter {
         return refused(
                 Reply.Reason.NOT_FOUND,
                 "this restore is no longer in progress: it was aborted, or was idle for "
-                        + Staging.PATIENCE_MILLIS / 1_000
+                        + Staging.TIMEOUT_MILLIS / 1_000
                         + " s. Nothing was changed; start it again");
     }
 

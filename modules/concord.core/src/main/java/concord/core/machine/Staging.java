@@ -20,7 +20,7 @@ final class Staging implements SnapshotSection {
     /// The maximum file size. Chunks stay compressed in memory, as in the log.
     static final long MAX_BYTES = 64L << 30;
 
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long TIMEOUT_MILLIS = 60_000;
 
     private static final long NONE = 0;
 
@@ -67,13 +67,13 @@ final class Staging implements SnapshotSection {
         clear();
         id = restore;
         size = bytes;
-        deadline = time + PATIENCE_MILLIS;
+        deadline = time + TIMEOUT_MILLIS;
     }
 
     /// Adds the next piece.
     void add(StoredValue piece, long time) {
         keep(piece);
-        deadline = time + PATIENCE_MILLIS;
+        deadline = time + TIMEOUT_MILLIS;
     }
 
     private void keep(StoredValue piece) {

@@ -170,19 +170,19 @@ public record Calls(
 
     /// Proposes a command asynchronously. Blocks only while the write queue is full.
     <R> CompletableFuture<R> propose(
-            Command command, Function<Reply, R> answer, Context context, long patienceNanos) {
+            Command command, Function<Reply, R> answer, Context context, long waitNanos) {
         var pending = new Pending<>(permitted(command, context), answer, context.timeout());
-        propose(pending, patienceNanos);
+        propose(pending, waitNanos);
         return pending;
     }
 
-    private void propose(Pending<?> pending, long patienceNanos) {
+    private void propose(Pending<?> pending, long waitNanos) {
         limits.check(pending);
         assert pending.length() > ASSERTED_BYTES || Codec.isExact(pending.command())
                 : "the proposer applies what the other members decode";
         pending.charge(growth.applyAsLong(pending.command()));
         try {
-            engine.propose(pending, patienceNanos);
+            engine.propose(pending, waitNanos);
         } catch (ConcordException.Overloaded e) {
             if (pending.addsData()) {
                 overloaded.accept(

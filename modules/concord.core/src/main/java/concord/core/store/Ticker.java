@@ -26,7 +26,7 @@ public final class Ticker implements AutoCloseable {
     /// How long it waits after a tick that was not accepted.
     private static final long PAUSE_MILLIS = 20;
 
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
 
     private final StoreMachine machine;
     private final Engine engine;
@@ -97,7 +97,7 @@ public final class Ticker implements AutoCloseable {
         Pending<Reply> tick = new Pending<>(new Command.Tick(compactTo), reply -> reply, null);
         engine.propose(tick, 0);
         try {
-            tick.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            tick.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             pause();
         }

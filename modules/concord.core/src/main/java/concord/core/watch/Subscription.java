@@ -99,8 +99,8 @@ final class Subscription implements SignallingWatcher {
     }
 
     @Override
-    public Optional<Changes> poll(Duration patience) {
-        return Optional.ofNullable(await(TimeUnit.NANOSECONDS.convert(patience)));
+    public Optional<Changes> poll(Duration timeout) {
+        return Optional.ofNullable(await(TimeUnit.NANOSECONDS.convert(timeout)));
     }
 
     @Override
@@ -114,8 +114,8 @@ final class Subscription implements SignallingWatcher {
         }
     }
 
-    private @Nullable Changes await(long patienceNanos) {
-        long deadline = System.nanoTime() + Math.min(patienceNanos, Long.MAX_VALUE / 2);
+    private @Nullable Changes await(long timeoutNanos) {
+        long deadline = System.nanoTime() + Math.min(timeoutNanos, Long.MAX_VALUE / 2);
         lock.lock();
         try {
             while (true) {

@@ -320,7 +320,7 @@ class RestoreTest {
         assertEquals(Reply.Reason.CONDITION_FAILED, busy.reason());
         assertTrue(target.machine.nextDeadlineMillis() < Version.NEVER);
         Position at = target.machine.capture().position();
-        long later = at.logTimeMillis() + Staging.PATIENCE_MILLIS;
+        long later = at.logTimeMillis() + Staging.TIMEOUT_MILLIS;
         target.machine.apply(new Position(at.term(), at.index() + 1, later), List.of());
         assertEquals(Version.NEVER, target.machine.nextDeadlineMillis());
     }

@@ -48,12 +48,12 @@ final class BackupService {
     List<Method<?, ?>> methods() {
         return List.of(
                 Method.streamed(
-                        BackupGrpc.getCreateMethod(), Method.Patience.A_MINUTE, this::create),
+                        BackupGrpc.getCreateMethod(), Method.StallLimit.A_MINUTE, this::create),
                 Method.single(BackupGrpc.getListMethod(), this::list),
                 Method.streamed(
-                        BackupGrpc.getVerifyMethod(), Method.Patience.A_MINUTE, this::verify),
+                        BackupGrpc.getVerifyMethod(), Method.StallLimit.A_MINUTE, this::verify),
                 Method.streamed(
-                        BackupGrpc.getRestoreMethod(), Method.Patience.A_MINUTE, this::restore),
+                        BackupGrpc.getRestoreMethod(), Method.StallLimit.A_MINUTE, this::restore),
                 Method.single(BackupGrpc.getContinueAboveMethod(), this::continueAbove),
                 Method.single(BackupGrpc.getCleanupMethod(), this::cleanup));
     }

@@ -38,7 +38,7 @@ final class IndexService {
                 Method.single(IndexGrpc.getListMethod(), this::list),
                 Method.single(IndexGrpc.getDropMethod(), this::drop),
                 Method.streamed(
-                        IndexGrpc.getLookupMethod(), Method.Patience.A_MINUTE, this::lookup));
+                        IndexGrpc.getLookupMethod(), Method.StallLimit.A_MINUTE, this::lookup));
     }
 
     private CreateIndexResponse create(Call call, CreateIndexRequest request) {

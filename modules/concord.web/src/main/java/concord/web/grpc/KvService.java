@@ -68,7 +68,7 @@ final class KvService {
                 Method.single(KvGrpc.getBatchDeleteMethod(), this::batchDelete),
                 Method.single(KvGrpc.getBatchTouchMethod(), this::batchTouch),
                 Method.single(KvGrpc.getTxnMethod(), this::txn),
-                Method.streamed(KvGrpc.getRangeMethod(), Method.Patience.A_MINUTE, this::range),
+                Method.streamed(KvGrpc.getRangeMethod(), Method.StallLimit.A_MINUTE, this::range),
                 Method.single(KvGrpc.getCountMethod(), this::count),
                 Method.single(KvGrpc.getCompactMethod(), this::compact));
     }

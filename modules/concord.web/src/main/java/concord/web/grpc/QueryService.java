@@ -38,7 +38,7 @@ final class QueryService {
 
     List<Method<?, ?>> methods() {
         return List.of(
-                Method.streamed(QueryGrpc.getQueryMethod(), Method.Patience.A_MINUTE, this::find),
+                Method.streamed(QueryGrpc.getQueryMethod(), Method.StallLimit.A_MINUTE, this::find),
                 Method.single(QueryGrpc.getCountMethod(), this::count),
                 Method.single(QueryGrpc.getDeleteMethod(), this::delete),
                 Method.single(QueryGrpc.getExplainMethod(), this::explain));

@@ -187,14 +187,14 @@ public final class Exchange {
     ///
     /// @see ResponseShare#read
     public <T> T read(Supplier<T> read, ToLongFunction<T> size) {
-        return held.read(read, size, this::patience);
+        return held.read(read, size, this::waitLimit);
     }
 
     /// Reserves memory for a response, or for the next part of it, until all is sent.
     ///
     /// @see ResponseShare#hold
     public void hold(long bytes) {
-        held.hold(bytes, this::patience);
+        held.hold(bytes, this::waitLimit);
     }
 
     /// Reserves memory for the result of a write until it is sent.
@@ -202,14 +202,14 @@ public final class Exchange {
     /// @see ResponseShare#holdWritten
     public void holdWritten(long bytes) {
         room.giveBack();
-        held.holdWritten(bytes, this::patience);
+        held.holdWritten(bytes, this::waitLimit);
     }
 
-    private ResponseShare.Patience patience() {
-        return new ResponseShare.Patience(
+    private ResponseShare.WaitLimit waitLimit() {
+        return new ResponseShare.WaitLimit(
                 query.text("timeout")
                         .map(Settings.OPERATION_TIMEOUT::parse)
-                        .orElse(ResponseShare.PATIENCE),
+                        .orElse(ResponseShare.DEFAULT_WAIT),
                 () -> {});
     }
 

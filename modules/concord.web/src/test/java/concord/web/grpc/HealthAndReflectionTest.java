@@ -73,9 +73,9 @@ class HealthAndReflectionTest {
                         .set(HttpEndpointProvider.PORT, 0)
                         .build();
         Duration never = Duration.ofDays(1);
-        var patience =
-                new HttpEndpoint.Patience(never, never, never, never, Duration.ofMillis(100));
-        try (HttpEndpoint endpoint = HttpEndpoint.start(roomFor32, server.concord(), patience)) {
+        var timeouts =
+                new HttpEndpoint.Timeouts(never, never, never, never, Duration.ofMillis(100));
+        try (HttpEndpoint endpoint = HttpEndpoint.start(roomFor32, server.concord(), timeouts)) {
             ManagedChannel channel = CallServer.builder(endpoint.address()).usePlaintext().build();
             List<Received<HealthCheckRequest, HealthCheckResponse>> watches = new ArrayList<>();
             while (watches.size() < 32) {

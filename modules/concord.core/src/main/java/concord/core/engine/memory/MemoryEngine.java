@@ -61,7 +61,7 @@ public final class MemoryEngine implements Engine {
     }
 
     @Override
-    public void propose(Proposal proposal, long patienceNanos) {
+    public void propose(Proposal proposal, long timeoutNanos) {
         log.lock();
         try {
             String why = stopped;

@@ -123,26 +123,26 @@ public final class Call {
     ///
     /// @see ResponseShare#read
     public <T> T read(Supplier<T> read, ToLongFunction<T> size) {
-        return room.read(read, size, this::patience);
+        return room.read(read, size, this::waitLimit);
     }
 
     /// Reserves memory for a response, or for the next part of it, until the call completes.
     ///
     /// @see ResponseShare#hold
     public void hold(long bytes) {
-        room.hold(bytes, this::patience);
+        room.hold(bytes, this::waitLimit);
     }
 
     /// Reserves memory for the result of a write until the call completes.
     ///
     /// @see ResponseShare#holdWritten
     public void holdWritten(long bytes) {
-        room.holdWritten(bytes, this::patience);
+        room.holdWritten(bytes, this::waitLimit);
     }
 
-    private ResponseShare.Patience patience() {
-        return new ResponseShare.Patience(
-                remaining().orElse(ResponseShare.PATIENCE), this::remaining);
+    private ResponseShare.WaitLimit waitLimit() {
+        return new ResponseShare.WaitLimit(
+                remaining().orElse(ResponseShare.DEFAULT_WAIT), this::remaining);
     }
 
     /// Reserves memory for the events that this thread builds and sends until it closes the result.

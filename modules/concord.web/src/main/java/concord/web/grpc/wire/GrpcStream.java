@@ -381,7 +381,7 @@ final class GrpcStream implements LiveStream, HelidonCall.Host {
     private void send(MessageLite message) {
         if (method.serverStreams()) {
             call.check();
-            outgoing.message(message, call, method.patience());
+            outgoing.message(message, call, method.stallLimit());
         } else {
             response = message;
         }

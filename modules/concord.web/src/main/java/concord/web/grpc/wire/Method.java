@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 ///
 /// @param descriptor the method's name, type and message types
 /// @param handler handles requests
-/// @param patience how long to wait for a stalled client
+/// @param stallLimit how long to wait for a stalled client
 /// @param <Q> the request type
 /// @param <R> the response type
 public record Method<Q extends MessageLite, R extends MessageLite>(
-        MethodDescriptor<Q, R> descriptor, Logic<Q, R> handler, Patience patience) {
+        MethodDescriptor<Q, R> descriptor, Logic<Q, R> handler, StallLimit stallLimit) {
 
     /// The ways to implement a method.
     ///
@@ -51,7 +51,7 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
     }
 
     /// How long to wait for a client that does not read.
-    public enum Patience {
+    public enum StallLimit {
         /// One minute: the handler holds shared resources, or the client keeps sending and would
         /// block its connection.
         A_MINUTE,
@@ -64,14 +64,14 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
             MethodDescriptor<Q, R> descriptor, BiFunction<Call, Q, R> handler) {
         return streamed(
                 descriptor,
-                Patience.A_MINUTE,
+                StallLimit.A_MINUTE,
                 (call, request, answers) -> answers.accept(handler.apply(call, request)));
     }
 
     /// A method with a stream of responses.
     public static <Q extends MessageLite, R extends MessageLite> Method<Q, R> streamed(
-            MethodDescriptor<Q, R> descriptor, Patience patience, Handler<Q, R> handler) {
-        return new Method<>(descriptor, handler, patience);
+            MethodDescriptor<Q, R> descriptor, StallLimit stallLimit, Handler<Q, R> handler) {
+        return new Method<>(descriptor, handler, stallLimit);
     }
 
     private static Message prototype(MethodDescriptor<?, ?> descriptor) {

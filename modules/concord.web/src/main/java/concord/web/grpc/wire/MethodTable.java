@@ -129,7 +129,7 @@ public final class MethodTable {
                                     method.getService().getFullName() + "/" + method.getName())
                             .setType(type(method))
                             .build();
-            add(new Method<>(descriptor, service, Method.Patience.A_MINUTE));
+            add(new Method<>(descriptor, service, Method.StallLimit.A_MINUTE));
         }
     }
 

@@ -27,7 +27,7 @@ final class Outgoing {
     private static final long SHORTEST_WAIT_MILLIS = 1;
 
     private static final long LONGEST_WAIT_MILLIS = 100;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long STALL_LIMIT_NANOS = 60_000_000_000L;
 
     private static final int OVERHEAD_BYTES = 192;
     private static final int PREFIX_BYTES = 5;
@@ -72,7 +72,7 @@ final class Outgoing {
     /// Sends a streamed message.
     ///
     /// @throws RefusalException if the call is aborted or the client stalls
-    void message(MessageLite message, Call call, Method.Patience patience) {
+    void message(MessageLite message, Call call, Method.StallLimit stallLimit) {
         try (var ignored = call.sending()) {
             OutputStream out =
                     new OutputStream() {
@@ -83,7 +83,7 @@ final class Outgoing {
 
                         @Override
                         public void write(byte[] bytes, int offset, int length) {
-                            send(bytes, offset, offset + length, call, patience);
+                            send(bytes, offset, offset + length, call, stallLimit);
                         }
                     };
             int size =
@@ -101,7 +101,7 @@ final class Outgoing {
         byte[] piece = new byte[Math.min(PIECE_BYTES, message.available())];
         while (message.available() > 0) {
             int length = message.read(piece, 0, Math.min(piece.length, message.available()));
-            send(piece, 0, length, call, Method.Patience.A_MINUTE);
+            send(piece, 0, length, call, Method.StallLimit.A_MINUTE);
             share.moved(length);
         }
         withinMessage = false;
@@ -118,7 +118,7 @@ final class Outgoing {
         }
     }
 
-    private void send(byte[] bytes, int from, int to, Call call, Method.Patience patience) {
+    private void send(byte[] bytes, int from, int to, Call call, Method.StallLimit stallLimit) {
         long wait = SHORTEST_WAIT_MILLIS;
         long since = System.nanoTime();
         for (int at = from; at < to; ) {
@@ -131,8 +131,8 @@ final class Outgoing {
                 since = System.nanoTime();
                 continue;
             }
-            if (patience == Method.Patience.A_MINUTE
-                    && System.nanoTime() - since > PATIENCE_NANOS) {
+            if (stallLimit == Method.StallLimit.A_MINUTE
+                    && System.nanoTime() - since > STALL_LIMIT_NANOS) {
                 throw Refusal.of(
                                 ErrorCode.TIMEOUT,
                                 "the client has read nothing for a minute; resume after the last"
@@ -173,7 +173,7 @@ final class Outgoing {
             return true;
         }
         try (var ignored = Transfer.within(timeout)) {
-            message(last, call, Method.Patience.A_MINUTE);
+            message(last, call, Method.StallLimit.A_MINUTE);
         }
         return false;
     }

@@ -29,7 +29,7 @@ final class ReceivedFrames {
 
     /// Oversized headers are read in full so that only their request fails, up to this multiple of
     /// the limit.
-    private static final int PATIENCE = 4;
+    private static final int OVERSIZE_FACTOR = 4;
 
     private final DataReader source;
     private final DataWriter answers;
@@ -148,7 +148,7 @@ final class ReceivedFrames {
             }
             return Frame.end(bytes, at) <= bytes.length;
         }
-        if (block.size() + Frame.length(bytes, at) > PATIENCE * headersMaxBytes) {
+        if (block.size() + Frame.length(bytes, at) > OVERSIZE_FACTOR * headersMaxBytes) {
             throw new Http2Exception(Http2ErrorCode.ENHANCE_YOUR_CALM, "header block is too large");
         }
         return Frame.end(bytes, at) <= bytes.length;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResponseShare extends Share {
 
     /// How long a response waits for room if its request has no deadline.
-    public static final Duration PATIENCE = Duration.ofMinutes(1);
+    public static final Duration DEFAULT_WAIT = Duration.ofMinutes(1);
 
     /// Watches batch their events up to about half of this.
     private static final int SMALL_EVENTS_BYTES = 2 * MemoryBudget.SMALL_BYTES;
@@ -26,7 +26,7 @@ public final class ResponseShare extends Share {
     ///
     /// @param time the longest wait
     /// @param check throws if the request has been aborted
-    public record Patience(Duration time, Runnable check) {}
+    public record WaitLimit(Duration time, Runnable check) {}
 
     private final MemoryPool pool;
     private volatile long bytes;
@@ -40,13 +40,13 @@ public final class ResponseShare extends Share {
     /// and read again when there is, so that any number of reads can wait.
     ///
     /// @throws ConcordException.Overloaded if no room came in time
-    public <T> T read(Supplier<T> read, ToLongFunction<T> size, Supplier<Patience> patience) {
+    public <T> T read(Supplier<T> read, ToLongFunction<T> size, Supplier<WaitLimit> waitLimit) {
         while (true) {
             Attempt<T> attempt = attempt(read, size);
             if (attempt.result() != null) {
                 return attempt.result();
             }
-            hold(attempt.needed(), patience);
+            hold(attempt.needed(), waitLimit);
         }
     }
 
@@ -61,9 +61,9 @@ public final class ResponseShare extends Share {
     /// Waits until the share has at least this size.
     ///
     /// @throws ConcordException.Overloaded if no room came in time
-    public void hold(long needed, Supplier<Patience> patience) {
+    public void hold(long needed, Supplier<WaitLimit> waitLimit) {
         if (!tryHold(needed)) {
-            Patience limit = patience.get();
+            WaitLimit limit = waitLimit.get();
             long start = System.nanoTime();
             await(
                     needed,
@@ -84,11 +84,11 @@ public final class ResponseShare extends Share {
     /// Like [#hold], for the result of a write, which a caller must not take for a refusal.
     ///
     /// @throws ConcordException.Timeout if no room came in time
-    public void holdWritten(long needed, Supplier<Patience> patience) {
+    public void holdWritten(long needed, Supplier<WaitLimit> waitLimit) {
         try {
-            hold(needed, patience);
+            hold(needed, waitLimit);
         } catch (ConcordException.Overloaded e) {
-            throw ConcordException.Timeout.ofWrite(patience.get().time());
+            throw ConcordException.Timeout.ofWrite(waitLimit.get().time());
         }
     }
 

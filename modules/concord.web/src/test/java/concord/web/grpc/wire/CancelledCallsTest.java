@@ -29,7 +29,7 @@ class CancelledCallsTest {
                     List.of(
                             Method.streamed(
                                     KvGrpc.getRangeMethod(),
-                                    Method.Patience.ENDLESS,
+                                    Method.StallLimit.ENDLESS,
                                     (call, _, answers) -> {
                                         answers.accept(RangeResponse.getDefaultInstance());
 

@@ -46,7 +46,7 @@ class ConnectionFaultsTest {
                     List.of(Route.post("/body", this::read)),
                     new MethodTable(List.of(), List.of()),
                     concord.requests(),
-                    new HttpEndpoint.Patience(NEVER, NEVER, NEVER, NEVER));
+                    new HttpEndpoint.Timeouts(NEVER, NEVER, NEVER, NEVER));
 
     @AfterEach
     void stop() {

@@ -51,7 +51,7 @@ class DuplexCallsTest {
                             new Method<>(
                                     LeaseGrpc.getKeepAliveMethod(),
                                     echo,
-                                    Method.Patience.ENDLESS)));
+                                    Method.StallLimit.ENDLESS)));
 
     private FrameClient connect() throws IOException {
         return new FrameClient(server.endpoint().address());

@@ -25,7 +25,7 @@ class ExpandingMessagesTest {
 
     private static <Q extends Message, R extends Message> Q parsed(
             MethodDescriptor<Q, R> method, ByteString bytes) {
-        return Method.streamed(method, Method.Patience.A_MINUTE, (_, _, _) -> {})
+        return Method.streamed(method, Method.StallLimit.A_MINUTE, (_, _, _) -> {})
                 .parse(bytes.toByteArray());
     }
 

@@ -37,7 +37,7 @@ class IndexedHeadersTest {
                     List.of(Route.get("/headers", IndexedHeadersTest::told)),
                     GrpcServices.methods(concord),
                     concord.requests(),
-                    HttpEndpoint.PATIENCE);
+                    HttpEndpoint.TIMEOUTS);
     private final FrameClient client = new FrameClient(endpoint.address());
     private final IndexedHeaders headers = new IndexedHeaders();
     private int stream = -1;

@@ -52,7 +52,7 @@ class LateMessagesTest {
                                             (_, _) -> PutResponse.getDefaultInstance())),
                             List.of()),
                     concord.requests(),
-                    new HttpEndpoint.Patience(NEVER, NEVER, SHORT, OFTEN));
+                    new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN));
 
     @AfterEach
     void stop() {

@@ -52,7 +52,7 @@ class StalledClientsTest {
                     List.of(
                             Method.streamed(
                                     KvGrpc.getRangeMethod(),
-                                    Method.Patience.ENDLESS,
+                                    Method.StallLimit.ENDLESS,
                                     (_, _, answers) -> {
                                         while (true) {
                                             answers.accept(MUCH);
@@ -61,7 +61,7 @@ class StalledClientsTest {
                                     }),
                             Method.streamed(
                                     LeaseGrpc.getKeepAliveMethod(),
-                                    Method.Patience.A_MINUTE,
+                                    Method.StallLimit.A_MINUTE,
                                     (_, _, _) -> {})));
 
     @AfterEach

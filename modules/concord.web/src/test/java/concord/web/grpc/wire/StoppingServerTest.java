@@ -179,7 +179,7 @@ class StoppingServerTest {
                         List.of(),
                         GrpcServices.methods(concord),
                         concord.requests(),
-                        new HttpEndpoint.Patience(soon, soon, soon, Duration.ofMillis(10)));
+                        new HttpEndpoint.Timeouts(soon, soon, soon, Duration.ofMillis(10)));
         try (FrameClient client = new FrameClient(impatient.address())) {
             client.call(1, "/concord.v1.Cluster/Status");
             client.data(1, FrameClient.framed(new byte[0]));
