@@ -232,8 +232,9 @@ def scale(run):
             costs = [out.median("cost_us", series=name, size=str(size)) for size in sizes]
             panels[dimension][label] = dict(zip(sizes, costs))
             rows.append([f"{count(sizes[0])} to {count(sizes[-1])} {dimension}", label, ", ".join(map(micros, costs))])
-    plot(run.plots / "performance-scale.svg", panels)
-    return ("![Cost per operation by number of keys, clients, indexes and watches](performance-scale.svg)\n\n"
+    (run.plots / "images").mkdir(exist_ok=True)
+    plot(run.plots / "images" / "performance-scale.svg", panels)
+    return ("![Cost per operation by number of keys, clients, indexes and watches](images/performance-scale.svg)\n\n"
             f"{table(['Range', 'Operation', 'Cost at each power of ten'], rows, labels=3)}\n\n"
             + timing(run, seconds, warmup))
 
