@@ -71,4 +71,13 @@ class ConcordExceptionTest {
             assertTrue(String.valueOf(failure.getMessage()).contains(part), failure::getMessage);
         }
     }
+
+    @Test
+    void onlyOutagesTimeoutsAndOverloadAreTransient() {
+        assertEquals(
+                Set.of(ErrorCode.CLUSTER_UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.OVERLOADED),
+                Stream.of(ErrorCode.values())
+                        .filter(code -> ConcordException.reported(code, "failed", 1).isTransient())
+                        .collect(Collectors.toSet()));
+    }
 }
