@@ -299,12 +299,22 @@ public abstract sealed class ConcordException extends RuntimeException {
     }
 
     /// Thrown when data is corrupt or has an unsupported format version.
-    public static final class Damaged extends ConcordException {
+    public static sealed class Damaged extends ConcordException {
         private static final long serialVersionUID = 1L;
 
         /// @param message where the damage is
         public Damaged(String message) {
             super(ErrorCode.INTERNAL, message, null);
+        }
+
+        /// A newer release has written the data. It is intact, and no repair may touch it.
+        public static final class NewerFormat extends Damaged {
+            private static final long serialVersionUID = 1L;
+
+            /// Creates the exception.
+            public NewerFormat(String message) {
+                super(message);
+            }
         }
     }
 

@@ -13,22 +13,17 @@ public final class Formats {
     /// Checks the version of a format.
     ///
     /// @param what the words before the version, such as "the snapshot has format"
-    /// @throws ConcordException.Damaged if it is not between the other two
+    /// @throws ConcordException.Damaged if it is not between the other two; a `NewerFormat` if it is above them
     public static void require(String what, int version, int oldest, int newest) {
         if (version < oldest || version > newest) {
-            throw new ConcordException.Damaged(
+            String message =
                     "%s %s; this version of Concord reads %s: %s"
                             .formatted(
                                     what,
                                     version,
                                     oldest == newest ? newest : oldest + " to " + newest,
-                                    version > newest ? UPGRADE : "run a version that knows it"));
+                                    version > newest ? UPGRADE : "run a version that knows it");
+throw version > newest ? new ConcordException.Damaged.NewerFormat(message) : new ConcordException.Damaged(message);
         }
-    }
-
-    /// Whether data was refused as too new. It is intact, and no repair may touch it.
-    public static boolean isNewer(Throwable failure) {
-        return failure instanceof ConcordException.Damaged
-                && String.valueOf(failure.getMessage()).endsWith(UPGRADE);
     }
 }

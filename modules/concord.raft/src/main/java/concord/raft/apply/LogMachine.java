@@ -7,7 +7,6 @@ import concord.core.spi.Machine;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
-import concord.core.value.Formats;
 import concord.raft.commit.Batch;
 import concord.raft.commit.LogEntry;
 import concord.raft.commit.TraceSteps;
@@ -367,7 +366,7 @@ public final class LogMachine extends BaseStateMachine
                 listener.onFailed(String.valueOf(refused.getMessage()), refused);
                 return;
             }
-            if (Formats.isNewer(e)) {
+            if (e instanceof ConcordException.Damaged.NewerFormat) {
                 listener.onFailed(e.getMessage() + ". Nothing was changed", e);
                 return;
             }

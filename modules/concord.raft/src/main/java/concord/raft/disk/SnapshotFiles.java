@@ -6,7 +6,6 @@ import concord.core.log.QueuedLogger;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.spi.Position;
-import concord.core.value.Formats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -101,7 +100,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             in.transferTo(OutputStream.nullOutputStream());
             return position;
         } catch (ConcordException.Damaged e) {
-            if (Formats.isNewer(e)) {
+            if (e instanceof ConcordException.Damaged.NewerFormat) {
                 throw new ConcordException.OpenFailed(
                         file + ": " + e.getMessage() + ". Nothing was changed", e);
             }
