@@ -1,5 +1,6 @@
 package concord.web.grpc.wire;
 
+import concord.web.grpc.repair.HeaderBlocks;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;

@@ -1,5 +1,7 @@
 package concord.web.grpc.wire;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.WholeWriter;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import java.io.IOException;

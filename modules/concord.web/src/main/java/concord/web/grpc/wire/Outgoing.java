@@ -3,6 +3,8 @@ package concord.web.grpc.wire;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import concord.core.ErrorCode;
+import concord.web.grpc.frame.Frames;
+import concord.web.grpc.repair.Streams;
 import concord.web.http.connection.Transfer;
 import concord.web.http.memory.Share;
 import io.grpc.Status;
@@ -213,7 +215,8 @@ final class Outgoing {
             write(frames(0).reset(resumes ? Http2ErrorCode.INTERNAL : Http2ErrorCode.CANCEL));
             return;
         }
-        Frames frames = frames(0).refusal(refusal.with(Refusal.REQUEST_ID, requestId));
+        var trailers = refusal.with(Refusal.REQUEST_ID, requestId).trailers();
+Frames frames = frames(0).refusal(refusal.status().value(), refusal.message(), trailers);
         write(streams.isReceiving(streamId) ? frames.reset(Http2ErrorCode.NO_ERROR) : frames);
     }
 
@@ -221,7 +224,7 @@ final class Outgoing {
         Frames frames = new Frames(streamId, dataBytes + OVERHEAD_BYTES);
         if (!begun) {
             begun = true;
-            frames.begin(requestId, cluster);
+            frames.begin(Refusal.REQUEST_ID, requestId, ClusterCheck.KEY, cluster);
         }
         return frames;
     }

@@ -1,5 +1,10 @@
 package concord.web.grpc.wire;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.Frames;
+import concord.web.grpc.repair.Bypass;
+import concord.web.grpc.repair.HeaderBlocks;
+import concord.web.grpc.repair.Streams;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import io.helidon.http.http2.FlowControl;
@@ -21,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The unary calls of a connection whose headers and message arrived together, which is how clients
 /// send short ones. They start at once, without a stream of Helidon's, which would cost a quarter
 /// of the call (ADR 18). This class does for them what that stream would: flow control and resets.
-final class UnaryFastPath {
+final class UnaryFastPath implements Bypass {
 
     /// Further calls go to Helidon, which enforces the limit on streams.
     private static final int MAX_CALLS = 1024;
@@ -69,10 +74,8 @@ final class UnaryFastPath {
         }
     }
 
-    /// Starts a call, if it is of this kind.
-    ///
-    /// @param bytes holds its data between `from` (inclusive) and `to` (exclusive)
-    boolean take(int stream, List<HeaderBlocks.Field> fields, byte[] bytes, int from, int to) {
+    @Override
+    public boolean take(int stream, List<HeaderBlocks.Field> fields, byte[] bytes, int from, int to) {
         FlowControl.Outbound window = borrowed;
         if (window == null
                 || stream % 2 == 0
@@ -98,21 +101,20 @@ final class UnaryFastPath {
         return true;
     }
 
-    /// Whether [#sees] needs the payload of this frame. Helidon rejects one of the wrong size.
-    static boolean mustSee(byte[] bytes, int at) {
-        return Frame.type(bytes, at) == Frame.WINDOW_UPDATE
+    @Override
+    public boolean mustSee(byte[] bytes, int at) {
+        // Helidon rejects an update of the wrong size.
+return Frame.type(bytes, at) == Frame.WINDOW_UPDATE
                 && Frame.length(bytes, at) == Integer.BYTES;
     }
 
-    /// Sets the window with which a call begins, from the client's settings.
-    void initialWindow(int bytes) {
+    @Override
+    public void initialWindow(int bytes) {
         initialWindow = bytes;
     }
 
-    /// Applies a frame of the client.
-    ///
-    /// @return whether it belongs to one of these calls, and so must not reach Helidon
-    boolean sees(byte[] bytes, int at) {
+    @Override
+    public boolean sees(byte[] bytes, int at) {
         FastCall call = calls.get(Frame.stream(bytes, at));
         if (call == null) {
             return false;

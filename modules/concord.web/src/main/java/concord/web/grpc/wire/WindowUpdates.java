@@ -1,5 +1,8 @@
 package concord.web.grpc.wire;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.WholeWriter;
+import concord.web.grpc.repair.Streams;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 

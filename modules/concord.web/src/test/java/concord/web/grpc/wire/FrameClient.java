@@ -33,11 +33,11 @@ public final class FrameClient implements AutoCloseable {
     private static final int LARGEST = 16_384;
 
     /// A frame that has come.
-    static final class Frame {
-        final int type;
-        final int flags;
-        final int stream;
-        final byte[] payload;
+    public static final class Frame {
+        public final int type;
+        public final int flags;
+        public final int stream;
+        public final byte[] payload;
 
         Frame(int type, int flags, int stream, byte[] payload) {
             this.type = type;
@@ -162,7 +162,7 @@ public final class FrameClient implements AutoCloseable {
         return framed.toByteArray();
     }
 
-    Frame read() throws IOException {
+    public Frame read() throws IOException {
         int length = input.readUnsignedByte() << 16 | input.readUnsignedShort();
         int type = input.readUnsignedByte();
         int flags = input.readUnsignedByte();
@@ -182,7 +182,7 @@ public final class FrameClient implements AutoCloseable {
     }
 
     /// The body of an answer of HTTP.
-    String body(int stream) throws IOException {
+    public String body(int stream) throws IOException {
         var body = new ByteArrayOutputStream();
         while (true) {
             Frame frame = read();
@@ -219,7 +219,7 @@ public final class FrameClient implements AutoCloseable {
     }
 
     /// The headers that an answer begins with.
-    Map<String, String> headers(int stream) throws IOException {
+    public Map<String, String> headers(int stream) throws IOException {
         Frame frame = next(HEADERS);
         while (frame.stream != stream) {
             frame = next(HEADERS);

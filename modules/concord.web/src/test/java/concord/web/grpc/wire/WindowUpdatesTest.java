@@ -2,6 +2,10 @@ package concord.web.grpc.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.Frames;
+import concord.web.grpc.frame.WholeWriter;
+import concord.web.grpc.repair.Streams;
 import io.helidon.common.buffers.BufferData;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.frame;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

@@ -1,7 +1,10 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static java.util.Objects.requireNonNull;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.Frames;
+import concord.web.grpc.frame.WholeWriter;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import java.io.ByteArrayOutputStream;
@@ -13,13 +16,13 @@ import java.util.Arrays;
 /// as nginx, would see invalid references and close the connection.
 ///
 /// Expects one frame per write, in the order Helidon produces them.
-final class PlainHeaders implements WholeWriter {
+public final class PlainHeaders implements WholeWriter {
 
     private final DataWriter writer;
     private final HeaderBlocks headers = new HeaderBlocks(Integer.MAX_VALUE);
 
     /// @param writer receives the rewritten frames
-    PlainHeaders(DataWriter writer) {
+    public PlainHeaders(DataWriter writer) {
         this.writer = writer;
     }
 

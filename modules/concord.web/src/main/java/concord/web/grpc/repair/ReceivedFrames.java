@@ -1,5 +1,7 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.frame.Frames;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataReader;
 import io.helidon.common.buffers.DataReader.InsufficientDataAvailableException;
@@ -17,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// send remaining data and one more reset per message in flight. Helidon treats this as a
 /// connection error and fails all other calls, although it affects only the stream (RFC 9113 §5.1).
 ///
-/// A short unary call is not passed on at all ([UnaryFastPath]).
+/// The frames of a request that the [Bypass] takes are not passed on.
 ///
 /// A frame is examined only when Helidon requests it, so that stream states reflect all earlier
 /// frames.
-final class ReceivedFrames {
+public final class ReceivedFrames {
 
     private static final int PREFACE_BYTES = 24;
     private static final int PRIORITY_BYTES = 5;
@@ -34,7 +36,7 @@ final class ReceivedFrames {
     private final DataReader source;
     private final DataWriter answers;
     private final Streams streams;
-    private final UnaryFastPath fastPath;
+    private final Bypass bypass;
     private final HeaderBlocks headers;
     private final int headersMaxBytes;
 
@@ -57,13 +59,13 @@ final class ReceivedFrames {
 
     /// @param answers sends frames to the client, bypassing Helidon
     /// @param headersMaxBytes the maximum size of request headers
-    ReceivedFrames(
+    public ReceivedFrames(
             DataReader source,
             DataWriter answers,
             Streams streams,
-            UnaryFastPath fastPath,
+            Bypass bypass,
             int headersMaxBytes) {
-        this.fastPath = fastPath;
+        this.bypass = bypass;
         this.source = source;
         this.answers = answers;
         this.streams = streams;
@@ -72,7 +74,7 @@ final class ReceivedFrames {
     }
 
     /// Returns the reader for Helidon.
-    DataReader reader() {
+    public DataReader reader() {
         return DataReader.create(this::next);
     }
 
@@ -101,7 +103,7 @@ final class ReceivedFrames {
                 }
             } else if (Frame.type(bytes, at) == Frame.SETTINGS) {
                 byte[] frame = ClientSettings.known(bytes, at);
-                ClientSettings.initialWindow(frame).ifPresent(fastPath::initialWindow);
+                ClientSettings.initialWindow(frame).ifPresent(bypass::initialWindow);
                 at = Frame.end(bytes, at);
                 return frame;
             } else {
@@ -143,7 +145,7 @@ final class ReceivedFrames {
             }
             if (Frame.type(bytes, at) == Frame.SETTINGS) {
                 ClientSettings.checkLength(Frame.length(bytes, at));
-            } else if (!UnaryFastPath.mustSee(bytes, at)) {
+            } else if (!bypass.mustSee(bytes, at)) {
                 return true;
             }
             return Frame.end(bytes, at) <= bytes.length;
@@ -233,7 +235,7 @@ final class ReceivedFrames {
         }
         int end = Frame.end(bytes, at);
         boolean isTaken =
-                fastPath.take(stream, headers.fields(), bytes, at + Frame.HEADER_BYTES, end);
+                bypass.take(stream, headers.fields(), bytes, at + Frame.HEADER_BYTES, end);
         at = isTaken ? end : at;
         return isTaken;
     }
@@ -242,7 +244,7 @@ final class ReceivedFrames {
     private boolean isLeftOut() {
         int stream = Frame.stream(bytes, at);
         int length = Frame.length(bytes, at);
-        boolean over = fastPath.sees(bytes, at) || streams.isOver(stream);
+        boolean over = bypass.sees(bytes, at) || streams.isOver(stream);
         return switch (Frame.type(bytes, at)) {
             case Frame.DATA -> {
                 if (over && length > 0) {

@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.frame;
 
 import io.helidon.http.http2.Http2ErrorCode;
 import java.io.ByteArrayOutputStream;
@@ -9,14 +9,14 @@ import java.util.Map;
 /// take one socket write instead of three.
 ///
 /// Headers are literals without indexing (RFC 7541 §6.2.2), which work with any dynamic table size.
-final class Frames {
+public final class Frames {
 
     /// The size of a header field with a generated request id.
     private static final int REQUEST_ID_BYTES = 40;
 
     /// A dynamic table size update to zero (§6.3), which starts the response headers. A client that
     /// lowers the table size expects an update in the first response (§4.2).
-    static final int NO_TABLE = 0x20;
+    public static final int NO_TABLE = 0x20;
 
     /// The index of `:status` in the HPACK static table.
     private static final int STATUS = 8;
@@ -28,7 +28,7 @@ final class Frames {
     private final ByteArrayOutputStream bytes;
 
     /// @param room the estimated size in bytes
-    Frames(int streamId, int room) {
+    public Frames(int streamId, int room) {
         this.streamId = streamId;
         this.bytes = new ByteArrayOutputStream(room);
     }
@@ -55,14 +55,14 @@ final class Frames {
     }
 
     /// Writes a string literal without Huffman coding.
-    static void text(ByteArrayOutputStream block, String text) {
+    public static void text(ByteArrayOutputStream block, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         integer(block, 7, bytes.length);
         block.writeBytes(bytes);
     }
 
     /// Writes an integer with an N-bit prefix and zero high bits (RFC 7541 §5.1).
-    static void integer(ByteArrayOutputStream block, int bits, int value) {
+    public static void integer(ByteArrayOutputStream block, int bits, int value) {
         int most = (1 << bits) - 1;
         if (value < most) {
             block.write(value);
@@ -78,39 +78,40 @@ final class Frames {
 
     /// Adds the response headers.
     ///
-    /// @param cluster the cluster id, or empty to send none
-    Frames begin(String requestId, String cluster) {
+    /// @param fields names, each followed by its value; a field with an empty value is omitted
+    public Frames begin(String... fields) {
         var block = new ByteArrayOutputStream(BEGIN.length + Frame.HEADER_BYTES + REQUEST_ID_BYTES);
         block.writeBytes(BEGIN);
-        field(block, Refusal.REQUEST_ID, requestId);
-        if (!cluster.isEmpty()) {
-            field(block, ClusterCheck.KEY, cluster);
-        }
-        return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
+        for (int i = 0; i < fields.length; i += 2) {
+if (!fields[i + 1].isEmpty()) {
+field(block, fields[i], fields[i + 1]);
+}
+}
+return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
     }
 
     /// Adds a DATA frame with part of a message.
-    Frames data(byte[] message, int from, int length) {
+    public Frames data(byte[] message, int from, int length) {
         return frame(Frame.DATA, 0, message, from, length);
     }
 
     /// Adds the trailers of a successful call.
-    Frames success() {
+    public Frames success() {
         return frame(
                 Frame.HEADERS, Frame.END_HEADERS | Frame.END_STREAM, SUCCESS, 0, SUCCESS.length);
     }
 
     /// Adds the trailers of a failed call.
-    Frames refusal(Refusal refusal) {
+    public Frames refusal(int status, String message, Map<String, String> trailers) {
         var block = new ByteArrayOutputStream();
         block.writeBytes(
                 block(
                         Map.of(
                                 "grpc-status",
-                                Integer.toString(refusal.status().value()),
+                                Integer.toString(status),
                                 "grpc-message",
-                                PercentEncoded.of(refusal.message()))));
-        block.writeBytes(block(refusal.trailers()));
+                                PercentEncoded.of(message))));
+        block.writeBytes(block(trailers));
         return frame(
                 Frame.HEADERS,
                 Frame.END_HEADERS | Frame.END_STREAM,
@@ -120,7 +121,7 @@ final class Frames {
     }
 
     /// Adds the complete response to a request with oversized headers.
-    Frames headersTooLong() {
+    public Frames headersTooLong() {
         var block = new ByteArrayOutputStream();
         block.write(NO_TABLE);
         integer(block, 4, STATUS);
@@ -130,17 +131,17 @@ final class Frames {
     }
 
     /// Adds an RST_STREAM frame.
-    Frames reset(Http2ErrorCode why) {
+    public Frames reset(Http2ErrorCode why) {
         return integers(Frame.RST_STREAM, why.code());
     }
 
     /// Adds a WINDOW_UPDATE frame; on stream 0 it applies to the connection.
-    Frames room(int more) {
+    public Frames room(int more) {
         return integers(Frame.WINDOW_UPDATE, more);
     }
 
-    /// Adds a GOAWAY frame. [Streams] fills in the last stream id.
-    Frames goAway() {
+    /// Adds a GOAWAY frame. The last stream id is filled in when it is sent.
+    public Frames goAway() {
         return integers(Frame.GOAWAY, 0, Http2ErrorCode.NO_ERROR.code());
     }
 
@@ -158,7 +159,7 @@ final class Frames {
         return this;
     }
 
-    byte[] toByteArray() {
+    public byte[] toByteArray() {
         return bytes.toByteArray();
     }
 }

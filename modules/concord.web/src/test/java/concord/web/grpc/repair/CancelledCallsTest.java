@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +7,8 @@ import concord.proto.v1.KvGrpc;
 import concord.proto.v1.RangeResponse;
 import concord.testkit.Await;
 import concord.web.CallServer;
+import concord.web.grpc.wire.FrameClient;
+import concord.web.grpc.wire.Method;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +20,7 @@ import concord.web.CallServer;
 import concord.web.HttpEndpoint;
 import concord.web.HttpEndpointProvider;
 import concord.web.grpc.GrpcServices;
+import concord.web.grpc.wire.FrameClient;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,9 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.web.CallServer;
+import concord.web.grpc.wire.FrameClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

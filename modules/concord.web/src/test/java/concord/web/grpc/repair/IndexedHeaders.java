@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

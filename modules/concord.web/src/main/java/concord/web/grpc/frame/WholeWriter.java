@@ -1,10 +1,10 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.frame;
 
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 
 /// A writer that handles every write immediately and as a single buffer.
-interface WholeWriter extends DataWriter {
+public interface WholeWriter extends DataWriter {
 
     @Override
     default void write(BufferData... buffers) {

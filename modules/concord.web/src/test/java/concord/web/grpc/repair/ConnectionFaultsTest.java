@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static concord.web.grpc.wire.FrameClient.DATA;
 import static concord.web.grpc.wire.FrameClient.GOAWAY;
@@ -11,6 +11,9 @@ import concord.core.Concord;
 import concord.core.Settings;
 import concord.web.HttpEndpoint;
 import concord.web.HttpEndpointProvider;
+import concord.web.grpc.frame.Frame;
+import concord.web.grpc.wire.FrameClient;
+import concord.web.grpc.wire.MethodTable;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;

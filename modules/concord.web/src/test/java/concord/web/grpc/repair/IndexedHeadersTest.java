@@ -1,4 +1,4 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,6 +7,7 @@ import concord.core.Settings;
 import concord.web.HttpEndpoint;
 import concord.web.HttpEndpointProvider;
 import concord.web.grpc.GrpcServices;
+import concord.web.grpc.wire.FrameClient;
 import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.Route;

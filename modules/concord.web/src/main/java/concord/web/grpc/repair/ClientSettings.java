@@ -1,5 +1,6 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
+import concord.web.grpc.frame.Frame;
 import io.helidon.http.http2.Http2ErrorCode;
 import io.helidon.http.http2.Http2Exception;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,6 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
+import concord.web.grpc.frame.Frame;
 import io.helidon.http.http2.Http2ErrorCode;
 import io.helidon.http.http2.Http2Exception;
 import java.util.ArrayDeque;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// This supplies the last stream id in GOAWAY, which must be exact: the client retries all later
 /// requests, including writes.
-final class Streams {
+public final class Streams {
 
     private static final int PROTOCOL = Http2ErrorCode.PROTOCOL.code();
 
@@ -48,7 +49,7 @@ final class Streams {
     /// Opens a stream if its id is new.
     ///
     /// @return false if the stream is closed or arrives after GOAWAY
-    synchronized boolean begin(int stream) {
+    public synchronized boolean begin(int stream) {
         if (isOver(stream)) {
             return false;
         }
@@ -62,27 +63,27 @@ final class Streams {
     }
 
     /// Whether a stream is closed or can never open, so that its frames are ignored.
-    synchronized boolean isOver(int stream) {
+    public synchronized boolean isOver(int stream) {
         return stream != 0 && (stream <= newest || leaving) && !isOpen(stream);
     }
 
     /// Whether a stream is open in at least one direction.
-    synchronized boolean isOpen(int stream) {
+    public synchronized boolean isOpen(int stream) {
         return receiving.contains(stream) || answering.contains(stream);
     }
 
     /// Whether the client may still send on a stream.
-    synchronized boolean isReceiving(int stream) {
+    public synchronized boolean isReceiving(int stream) {
         return receiving.contains(stream);
     }
 
     /// Whether all responses are complete.
-    synchronized boolean areAnswered() {
+    public synchronized boolean areAnswered() {
         return answering.isEmpty();
     }
 
     /// Records the client's END_STREAM.
-    synchronized void received(int stream) {
+    public synchronized void received(int stream) {
         receiving.remove(stream);
     }
 
@@ -105,7 +106,7 @@ final class Streams {
     }
 
     /// Records a reset by either peer.
-    synchronized void reset(int stream) {
+    public synchronized void reset(int stream) {
         unanswered.remove(stream);
         receiving.remove(stream);
         answered(stream);
@@ -126,7 +127,7 @@ final class Streams {
     /// accepting streams.
     ///
     /// @param bytes holds whole frames between `from` (inclusive) and `to` (exclusive)
-    synchronized void sent(byte[] bytes, int from, int to) {
+    public synchronized void sent(byte[] bytes, int from, int to) {
         for (int at = from; at < to; at = Frame.end(bytes, at)) {
             int stream = Frame.stream(bytes, at);
             switch (Frame.type(bytes, at)) {
@@ -160,7 +161,7 @@ final class Streams {
     }
 
     /// Completes when GOAWAY and all responses have been sent.
-    CompletableFuture<Void> over() {
+    public CompletableFuture<Void> over() {
         return over;
     }
 }

@@ -1,7 +1,8 @@
-package concord.web.grpc.wire;
+package concord.web.grpc.repair;
 
 import static java.util.Objects.requireNonNull;
 
+import concord.web.grpc.frame.Frames;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.http.http2.Http2ErrorCode;
 import io.helidon.http.http2.Http2Exception;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Literal pseudo-header names, which all clients based on gRPC's C core send, become static table
 /// indices, the only form that Helidon accepts.
-final class HeaderBlocks {
+public final class HeaderBlocks {
 
     /// The default dynamic table size (§4.2), which the server's SETTINGS do not change.
     private static final int TABLE_MAX_BYTES = 4096;
@@ -53,7 +54,7 @@ final class HeaderBlocks {
     private static final int RESIZED = 0x20;
 
     /// @param nameIndex the name's index in the static table, or 0 for a literal name
-    record Field(int nameIndex, String name, String value) {
+    public record Field(int nameIndex, String name, String value) {
 
         int size() {
             return name.length() + value.length() + OVERHEAD_BYTES;
