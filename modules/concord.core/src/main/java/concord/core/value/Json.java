@@ -118,23 +118,21 @@ public final class Json {
     public static byte[] minify(String text) {
         String unmarked = text.startsWith("\ufeff") ? text.substring(1) : text;
         try (JsonParser parser = UniqueNames.of(FACTORY.createParser(unmarked), text.length())) {
-            return minify(parser, text.length());
+            // Parsed as text, so that an error shows a character and its column, not a byte.
+            requireOneValue(parser);
+            return Minified.of(unmarked);
         } catch (JsonProcessingException e) {
             throw notJson(e);
+        } catch (Minified.HalfPairException e) {
+            throw halfPair();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Validates UTF-8 JSON and removes its white space.
+    /// Validates a slice of UTF-8 JSON and removes its white space.
     ///
     /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
-    public static byte[] minify(byte[] utf8) {
-        int from = BrokenJson.markLength(utf8);
-        return minify(utf8, from, utf8.length - from);
-    }
-
-    /// Validates and minifies a slice of an array.
     public static byte[] minify(byte[] bytes, int from, int length) {
         try (JsonParser parser =
                 UniqueNames.of(FACTORY.createParser(bytes, from, length), length)) {
@@ -202,43 +200,6 @@ public final class Json {
         } while (depth > 0);
         if (parser.nextToken() != null) {
             throw notJson("something follows the end of the value");
-        }
-    }
-
-    private static byte[] minify(JsonParser parser, int sizeHint) throws IOException {
-        var out = new ByteArrayOutputStream(sizeHint);
-        try (JsonGenerator generator = FACTORY.createGenerator(out)) {
-            if (parser.nextToken() == null) {
-                throw notJson("it is empty");
-            }
-            copyValue(parser, generator);
-            if (parser.nextToken() != null) {
-                throw notJson("something follows the end of the value");
-            }
-        }
-        return requireWholePairs(out.toByteArray());
-    }
-
-    /// Copies the current value with its numbers verbatim. Jackson's own copy uses `BigDecimal`,
-    /// which drops the sign of `-0.0` and turns `1e400` into `1E+400`.
-    private static void copyValue(JsonParser parser, JsonGenerator generator) throws IOException {
-        int depth = 0;
-        while (true) {
-            JsonToken token = parser.currentToken();
-            if (token == JsonToken.FIELD_NAME) {
-                requireShort(parser.currentName());
-            }
-            if (token.isNumeric()) {
-                generator.writeNumber(
-                        parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
-            } else {
-                generator.copyCurrentEvent(parser);
-            }
-            depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-            if (depth == 0) {
-                return;
-            }
-            parser.nextToken();
         }
     }
 

@@ -1,5 +1,6 @@
 package concord.core.value;
 
+import concord.core.ConcordException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -22,6 +23,20 @@ final class Minified {
         this.in = in;
         this.at = from;
         this.out = new byte[to - from]; // normalization never lengthens the input
+    }
+
+    /// Minifies text.
+    ///
+    /// @throws HalfPairException if it has an unpaired surrogate, which would be encoded as `?`
+    static byte[] of(String text) throws HalfPairException {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))
+                    && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                throw new HalfPairException();
+            }
+        }
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return of(utf8, 0, utf8.length);
     }
 
     /// Minifies a slice.
@@ -75,7 +90,11 @@ final class Minified {
         for (int i = 0; i < UNICODE_DIGITS; i++) {
             character = (character << 4) | Character.digit(in[at++], 16);
         }
-        return (char) character;
+        if (character < 0) {
+// An application may bring a Jackson that checks only the low byte of each digit.
+throw new ConcordException.InvalidRequest("value is not a JSON value: an escape has a digit that is not hexadecimal");
+}
+return (char) character;
     }
 
     private void character(char c) throws HalfPairException {

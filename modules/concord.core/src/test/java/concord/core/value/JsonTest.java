@@ -208,7 +208,7 @@ class JsonTest {
     void stringsMayBeAsLargeAsAValue() {
         String large = "\"" + "\u00e9".repeat(8 << 20) + "\"";
         assertEquals((16 << 20) + 2, Json.minify(large).length);
-        assertArrayEquals(large.getBytes(UTF_8), Json.minify(large.getBytes(UTF_8)));
+        assertArrayEquals(large.getBytes(UTF_8), minify(large.getBytes(UTF_8)));
     }
 
     static Stream<byte[]> notUtf8() {
@@ -236,12 +236,12 @@ class JsonTest {
     @ParameterizedTest
     @MethodSource("notUtf8")
     void bytesAreUtf8(byte[] bytes) {
-        assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(bytes));
+        assertThrows(ConcordException.InvalidRequest.class, () -> minify(bytes));
     }
 
     @Test
     void aByteOrderMarkIsNoPartOfJson() {
-        assertEquals("1", minified("\ufeff1"));
+        assertEquals("1", new String(Json.minify("\ufeff1"), UTF_8));
         refused("\ufeff");
     }
 
@@ -256,12 +256,12 @@ class JsonTest {
                     byte[] changed = Mutations.changed(document, random);
                     byte[] minified;
                     try {
-                        minified = Json.minify(changed);
+                        minified = minify(changed);
                     } catch (ConcordException.InvalidRequest _) {
                         return;
                     }
                     assertArrayEquals(minified, Json.minify(new String(changed, UTF_8)));
-                    assertArrayEquals(minified, Json.minify(minified));
+                    assertArrayEquals(minified, minify(minified));
                     assertArrayEquals(minified, Json.minify(new String(minified, UTF_8)));
                     assertTrue(Json.tree(minified).isObject());
                 });
@@ -281,12 +281,25 @@ class JsonTest {
     }
 
     @Test
-    void aLimitIsReportedWithoutTheParsersAdvice() {
+    void anEscapeDoesNotCompleteAnUnpairedSurrogateOfTheText() {
+refused("\"\\ud83e\udd98\"");
+refused("\"\ud83e" + "\\udd98\"");
+}
+
+@Test
+void theDigitsOfAnEscapeAreAsciiWhateverTheParserAccepts() {
+String text = "\"\\u004\u0131\"";
+refused(text);
+assertThrows(ConcordException.InvalidRequest.class, () -> Minified.of(text));
+}
+
+@Test
+void aLimitIsReportedWithoutTheParsersAdvice() {
         for (String text : List.of("[".repeat(501), "1".repeat(1_001), "NaN")) {
             var refused =
                     assertThrows(
                             ConcordException.InvalidRequest.class,
-                            () -> Json.minify(text.getBytes(UTF_8)));
+                            () -> minify(text.getBytes(UTF_8)));
             assertFalse(String.valueOf(refused.getMessage()).contains("`"), refused::toString);
         }
     }
@@ -299,19 +312,23 @@ class JsonTest {
         assertFalse(message.contains("Source"), message);
     }
 
-    private static void refused(String text) {
+    private static byte[] minify(byte[] utf8) {
+return Json.minify(utf8, 0, utf8.length);
+}
+
+private static void refused(String text) {
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(text));
         byte[] bytes = text.getBytes(UTF_8);
         // Unencodable characters became "?", which may be valid JSON.
         if (text.equals(new String(bytes, UTF_8))) {
-            assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(bytes));
+            assertThrows(ConcordException.InvalidRequest.class, () -> minify(bytes));
         }
     }
 
     private static String minified(String text) {
         byte[] minified = Json.minify(text);
-        assertArrayEquals(minified, Json.minify(text.getBytes(UTF_8)), "text and bytes agree");
-        assertArrayEquals(minified, Json.minify(minified), "once is enough");
+        assertArrayEquals(minified, minify(text.getBytes(UTF_8)), "text and bytes agree");
+        assertArrayEquals(minified, minify(minified), "once is enough");
         return new String(minified, UTF_8);
     }
 }
