@@ -57,8 +57,7 @@ final class Calls {
     /// Opens a response stream and waits for its first message.
     <Q, R> ResponseStream<R> open(
             MethodDescriptor<Q, R> method, Q request, Repeat repeat, Budget budget) {
-        return call(
-                repeat, budget, (attempt, timeout) -> open(attempt, method, request, timeout));
+        return call(repeat, budget, (attempt, timeout) -> open(attempt, method, request, timeout));
     }
 
     private <Q, R> ResponseStream<R> open(

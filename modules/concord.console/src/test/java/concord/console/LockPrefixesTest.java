@@ -15,9 +15,15 @@ class LockPrefixesTest {
 
     @Test
     void theScriptSpellsEachPrefixOnce() throws IOException {
-        String script = Files.readString(Path.of("src/main/resources/concord/console/app/api/locks.js"));
+        String script =
+                Files.readString(Path.of("src/main/resources/concord/console/app/api/locks.js"));
         assertEquals(
                 Stream.of(Claim.Kind.values()).map(Claim.Kind::prefix).distinct().sorted().toList(),
-                Pattern.compile("'(\\w+/)'").matcher(script).results().map(it -> it.group(1)).sorted().toList());
+                Pattern.compile("'(\\w+/)'")
+                        .matcher(script)
+                        .results()
+                        .map(it -> it.group(1))
+                        .sorted()
+                        .toList());
     }
 }

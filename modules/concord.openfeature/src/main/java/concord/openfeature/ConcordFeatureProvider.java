@@ -72,9 +72,9 @@ public final class ConcordFeatureProvider extends EventProvider {
         try {
             startMonitor(follow());
         } catch (ConcordException e) {
-if (e.isTransient()) {
-startMonitor(null);
-}
+            if (e.isTransient()) {
+                startMonitor(null);
+            }
             throw e;
         }
     }

@@ -80,7 +80,9 @@ final class SoloMode implements RaftMode {
         Optional<ClusterId> known = directory.cluster();
         this.isNew = known.isEmpty();
         this.id = known.orElseGet(ClusterId::random);
-        this.cluster = new ClusterOfOne(node, settings.get(Settings.CLUSTER_NAME), id.toString(), STANDALONE);
+        this.cluster =
+                new ClusterOfOne(
+                        node, settings.get(Settings.CLUSTER_NAME), id.toString(), STANDALONE);
         if (isNew && settings.get(ClusterSettings.JOIN_ONLY)) {
             throw new ConcordException.OpenFailed(
                     "there is no data in "

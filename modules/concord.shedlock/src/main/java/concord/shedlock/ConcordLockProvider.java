@@ -133,7 +133,8 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
                         return Optional.of(extended);
                     }
                 } catch (ConcordException e) {
-if (!e.isTransient() || !left(lockConfiguration.getLockAtMostFor()).isPositive()
+                    if (!e.isTransient()
+                            || !left(lockConfiguration.getLockAtMostFor()).isPositive()
                             || Thread.currentThread().isInterrupted()) {
                         throw reported(e);
                     }
@@ -184,9 +185,9 @@ if (!e.isTransient() || !left(lockConfiguration.getLockAtMostFor()).isPositive()
                                 : store.delete(Delete.of(key).when(own));
                 return true;
             } catch (ConcordException e) {
-if (!e.isTransient()) {
-throw e;
-}
+                if (!e.isTransient()) {
+                    throw e;
+                }
                 return false;
             }
         }

@@ -68,7 +68,8 @@ final class WatchRoutes {
         try {
             return begun(exchange);
         } catch (ConcordException e) {
-if (!e.isTransient() || exchange.header(HeaderNames.ACCEPT).filter(TYPE::equals).isEmpty()) {
+            if (!e.isTransient()
+                    || exchange.header(HeaderNames.ACCEPT).filter(TYPE::equals).isEmpty()) {
                 throw e;
             }
             return Answer.text(TYPE, UTF_8.encode("retry: 1000\n: " + e.getMessage() + "\n\n"));

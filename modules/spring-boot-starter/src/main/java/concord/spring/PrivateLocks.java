@@ -26,7 +26,10 @@ final class PrivateLocks {
                     + "=true if only one instance ever runs.";
 
     private static final List<byte[]> PREFIXES =
-            Stream.of(Claim.Kind.values()).map(Claim.Kind::prefix).distinct().map(prefix -> Key.of(prefix).bytes())
+            Stream.of(Claim.Kind.values())
+                    .map(Claim.Kind::prefix)
+                    .distinct()
+                    .map(prefix -> Key.of(prefix).bytes())
                     .toList();
 
     private final AtomicBoolean seen = new AtomicBoolean();

@@ -170,7 +170,7 @@ public final class BenchCommand {
     }
 
     private static void row(Table table, String name, BenchLoad.Tally tally, double seconds) {
-Latencies calls = tally.latencies();
+        Latencies calls = tally.latencies();
         table.row(
                 name,
                 calls.count(),
@@ -182,9 +182,10 @@ Latencies calls = tally.latencies();
                 shown(calls.maxMillis()) + "ms");
     }
 
-    private static void write(JsonGenerator json, String name, BenchLoad.Tally tally, double seconds)
+    private static void write(
+            JsonGenerator json, String name, BenchLoad.Tally tally, double seconds)
             throws IOException {
-Latencies calls = tally.latencies();
+        Latencies calls = tally.latencies();
         json.writeObjectFieldStart(name);
         json.writeNumberField("count", calls.count());
         json.writeNumberField("errors", tally.errors().sum());

@@ -10,7 +10,8 @@ import java.util.Map;
 /// The membership API of a store that cannot have other members: in memory, or standalone.
 ///
 /// @param refusal the message with which a change of members fails
-public record ClusterOfOne(String node, String name, String clusterId, String refusal) implements Cluster {
+public record ClusterOfOne(String node, String name, String clusterId, String refusal)
+        implements Cluster {
 
     @Override
     public Identity identity() {

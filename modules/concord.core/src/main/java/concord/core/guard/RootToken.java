@@ -159,9 +159,9 @@ public final class RootToken implements AutoCloseable {
         } catch (ConcordException.ConditionFailed e) {
             return; // another member was first
         } catch (ConcordException e) {
-if (!e.isTransient()) {
-throw e;
-}
+            if (!e.isTransient()) {
+                throw e;
+            }
             Thread.sleep(PAUSE); // the state will show whether the token was created
             return;
         }

@@ -124,8 +124,11 @@ public final class Candidacy implements AutoCloseable {
             problem = null;
             return won;
         } catch (RuntimeException e) {
-// A slow store is not recorded as a problem, since it needs the full timeout.
-problem = e instanceof ConcordException failure && failure.isTransient() ? null : "The campaign failed, and is retried: " + e.getMessage();
+            // A slow store is not recorded as a problem, since it needs the full timeout.
+            problem =
+                    e instanceof ConcordException failure && failure.isTransient()
+                            ? null
+                            : "The campaign failed, and is retried: " + e.getMessage();
             throw e;
         }
     }

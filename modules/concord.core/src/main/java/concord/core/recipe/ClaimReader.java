@@ -156,12 +156,15 @@ final class ClaimReader {
 
     private static Kind kindOf(String root, Entry place) {
         if (root.equals(Kind.WRITE_LOCK.prefix())) {
-return writes(place) ? Kind.WRITE_LOCK : Kind.READ_LOCK;
-}
-return Stream.of(Kind.values()).filter(it -> it.prefix().equals(root)).findAny().orElseThrow();
-}
+            return writes(place) ? Kind.WRITE_LOCK : Kind.READ_LOCK;
+        }
+        return Stream.of(Kind.values())
+                .filter(it -> it.prefix().equals(root))
+                .findAny()
+                .orElseThrow();
+    }
 
-private static boolean writes(Entry place) {
+    private static boolean writes(Entry place) {
         return place.key().toString().endsWith(ReadWriteLock.WRITES);
     }
 

@@ -25,8 +25,6 @@ record Deadline(long atNanos) {
     /// without waiting.
     private static final long GRACE_NANOS = MILLISECONDS.toNanos(1500);
 
-    
-
     /// A watch can be silent, so a waiter also reads what it waits for at this interval.
     static final Duration RECHECK = Duration.ofSeconds(3);
 
@@ -80,16 +78,19 @@ record Deadline(long atNanos) {
 
     /// Returns the timeout of a store, or the default for a store that is not Concord's own.
     static Duration timeoutOf(Store store) {
-        return store instanceof StoreFacade own ? own.context().timeout() : Settings.OPERATION_TIMEOUT.defaultValue();
+        return store instanceof StoreFacade own
+                ? own.context().timeout()
+                : Settings.OPERATION_TIMEOUT.defaultValue();
     }
 
     /// Whether a request that has failed may succeed later.
     static boolean isRetryable(Store store, ConcordException failure) {
-        return failure.isTransient() && !(store instanceof StoreFacade own && own.handler().hasEnded());
+        return failure.isTransient()
+                && !(store instanceof StoreFacade own && own.handler().hasEnded());
     }
 
-    /// Pauses after a transient failure, and throws any other. Only Concord's own stores can
-    /// tell an outage from their end, so a failure of another is thrown while there is time left.
+    /// Pauses after a transient failure, and throws any other. Only Concord's own stores can tell
+    /// an outage from their end, so a failure of another is thrown while there is time left.
     void pauseOrThrow(Store store, ConcordException failure) {
         if (!isRetryable(store, failure)
                 || Thread.currentThread().isInterrupted()

@@ -14,7 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Tenure {
 
     /// The tenures under which a thread works, outermost first.
-    private static final ThreadLocal<List<Tenure>> ENTERED = ThreadLocal.withInitial(ArrayList::new);
+    private static final ThreadLocal<List<Tenure>> ENTERED =
+            ThreadLocal.withInitial(ArrayList::new);
 
     private final Leadership leadership;
     private final ReentrantLock lock = new ReentrantLock();

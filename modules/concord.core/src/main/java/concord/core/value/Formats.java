@@ -13,7 +13,8 @@ public final class Formats {
     /// Checks the version of a format.
     ///
     /// @param what the words before the version, such as "the snapshot has format"
-    /// @throws ConcordException.Damaged if it is not between the other two; a `NewerFormat` if it is above them
+    /// @throws ConcordException.Damaged if it is not between the other two; a `NewerFormat` if it
+    ///   is above them
     public static void require(String what, int version, int oldest, int newest) {
         if (version < oldest || version > newest) {
             String message =
@@ -23,7 +24,9 @@ public final class Formats {
                                     version,
                                     oldest == newest ? newest : oldest + " to " + newest,
                                     version > newest ? UPGRADE : "run a version that knows it");
-throw version > newest ? new ConcordException.Damaged.NewerFormat(message) : new ConcordException.Damaged(message);
+            throw version > newest
+                    ? new ConcordException.Damaged.NewerFormat(message)
+                    : new ConcordException.Damaged(message);
         }
     }
 }

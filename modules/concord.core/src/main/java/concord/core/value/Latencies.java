@@ -13,12 +13,12 @@ public final class Latencies {
     private final AtomicLongArray counts =
             new AtomicLongArray((LARGEST_BITS - PRECISION_BITS + 1) << PRECISION_BITS);
     private final LongAccumulator longest = new LongAccumulator(Math::max, 0);
-    
-/// Creates an empty histogram.
-public Latencies() {}
+
+    /// Creates an empty histogram.
+    public Latencies() {}
 
     /// Adds a duration.
-public void record(long nanos) {
+    public void record(long nanos) {
         long counted = Math.clamp(nanos, 0, (1L << LARGEST_BITS) - 1);
         longest.accumulate(counted);
         counts.incrementAndGet(bucket(counted));

@@ -91,10 +91,11 @@ final class Minified {
             character = (character << 4) | Character.digit(in[at++], 16);
         }
         if (character < 0) {
-// An application may bring a Jackson that checks only the low byte of each digit.
-throw new ConcordException.InvalidRequest("value is not a JSON value: an escape has a digit that is not hexadecimal");
-}
-return (char) character;
+            // An application may bring a Jackson that checks only the low byte of each digit.
+            throw new ConcordException.InvalidRequest(
+                    "value is not a JSON value: an escape has a digit that is not hexadecimal");
+        }
+        return (char) character;
     }
 
     private void character(char c) throws HalfPairException {

@@ -12,6 +12,7 @@ class FormatsTest {
         assertThrowsExactly(Damaged.class, () -> Formats.require("it has format", 1, 2, 3));
         Formats.require("it has format", 2, 2, 3);
         Formats.require("it has format", 3, 2, 3);
-        assertThrowsExactly(Damaged.NewerFormat.class, () -> Formats.require("it has format", 4, 2, 3));
+        assertThrowsExactly(
+                Damaged.NewerFormat.class, () -> Formats.require("it has format", 4, 2, 3));
     }
 }

@@ -282,19 +282,19 @@ class JsonTest {
 
     @Test
     void anEscapeDoesNotCompleteAnUnpairedSurrogateOfTheText() {
-refused("\"\\ud83e\udd98\"");
-refused("\"\ud83e" + "\\udd98\"");
-}
+        refused("\"\\ud83e\udd98\"");
+        refused("\"\ud83e" + "\\udd98\"");
+    }
 
-@Test
-void theDigitsOfAnEscapeAreAsciiWhateverTheParserAccepts() {
-String text = "\"\\u004\u0131\"";
-refused(text);
-assertThrows(ConcordException.InvalidRequest.class, () -> Minified.of(text));
-}
+    @Test
+    void theDigitsOfAnEscapeAreAsciiWhateverTheParserAccepts() {
+        String text = "\"\\u004\u0131\"";
+        refused(text);
+        assertThrows(ConcordException.InvalidRequest.class, () -> Minified.of(text));
+    }
 
-@Test
-void aLimitIsReportedWithoutTheParsersAdvice() {
+    @Test
+    void aLimitIsReportedWithoutTheParsersAdvice() {
         for (String text : List.of("[".repeat(501), "1".repeat(1_001), "NaN")) {
             var refused =
                     assertThrows(
@@ -313,10 +313,10 @@ void aLimitIsReportedWithoutTheParsersAdvice() {
     }
 
     private static byte[] minify(byte[] utf8) {
-return Json.minify(utf8, 0, utf8.length);
-}
+        return Json.minify(utf8, 0, utf8.length);
+    }
 
-private static void refused(String text) {
+    private static void refused(String text) {
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(text));
         byte[] bytes = text.getBytes(UTF_8);
         // Unencodable characters became "?", which may be valid JSON.

@@ -26,13 +26,13 @@ class LatenciesTest {
     void drainingLeavesItEmpty() {
         Latencies latencies = new Latencies();
         latencies.record(2_000_000);
-Latencies drained = latencies.drain();
+        Latencies drained = latencies.drain();
 
         assertEquals(1, drained.count());
-assertEquals(2, drained.millis(0.5));
+        assertEquals(2, drained.millis(0.5));
         assertEquals(0, latencies.count());
         assertEquals(0, latencies.millis(0.99));
-assertEquals(0, new Latencies().maxMillis());
+        assertEquals(0, new Latencies().maxMillis());
     }
 
     @Test

@@ -114,9 +114,7 @@ class MetricsTest {
         String labels = operation("kv.get", "leader", "ok");
         assertEquals(threads * each, value("concord_operations_total" + labels));
         double timed = value("concord_operation_duration_seconds_count" + labels);
-        assertTrue(
-                timed > 25 && timed < 400,
-                () -> timed + " were timed, not about 100");
+        assertTrue(timed > 25 && timed < 400, () -> timed + " were timed, not about 100");
     }
 
     @Test

@@ -39,7 +39,9 @@ final class LeaseService {
         return List.of(
                 Method.single(LeaseGrpc.getGrantMethod(), this::grant),
                 Method.streamed(
-                        LeaseGrpc.getKeepAliveMethod(), Method.StallLimit.A_MINUTE, this::keepAlive),
+                        LeaseGrpc.getKeepAliveMethod(),
+                        Method.StallLimit.A_MINUTE,
+                        this::keepAlive),
                 Method.single(LeaseGrpc.getRevokeMethod(), this::revoke),
                 Method.single(LeaseGrpc.getInfoMethod(), this::info),
                 Method.single(LeaseGrpc.getListMethod(), this::list));

@@ -46,7 +46,8 @@ final class WatchService {
 
     List<Method<?, ?>> methods() {
         return List.of(
-                Method.streamed(WatchGrpc.getWatchMethod(), Method.StallLimit.ENDLESS, this::watch));
+                Method.streamed(
+                        WatchGrpc.getWatchMethod(), Method.StallLimit.ENDLESS, this::watch));
     }
 
     private void watch(Call call, WatchRequest request, Consumer<WatchResponse> answers) {

@@ -73,7 +73,8 @@ class ApplicationServicesTest {
 
     private static CallServer serve(Settings settings, GrpcServiceProvider provider) {
         return new CallServer(
-                settings, concord -> GrpcServices.methods(concord, QUIET, WATCHES_MAX, List.of(provider)));
+                settings,
+                concord -> GrpcServices.methods(concord, QUIET, WATCHES_MAX, List.of(provider)));
     }
 
     private static void assertReleased(CallServer server) {

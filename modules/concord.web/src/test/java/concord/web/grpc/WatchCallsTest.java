@@ -132,7 +132,9 @@ class WatchCallsTest {
     /// Progress messages have the same form as the first message.
     @Test
     void anIdleWatchReportsItsProgress() throws Exception {
-        MethodTable eager = GrpcServices.methods(server.concord(), Duration.ofMillis(20), WATCHES_MAX, List.of());
+        MethodTable eager =
+                GrpcServices.methods(
+                        server.concord(), Duration.ofMillis(20), WATCHES_MAX, List.of());
         try (CallServer served = new CallServer(Settings.defaults(), _ -> eager)) {
             var channel = CallServer.builder(served.endpoint().address()).usePlaintext().build();
             try {

@@ -77,10 +77,10 @@ final class ConfigRecord {
             }
             known = Optional.of(state);
         } catch (ConcordException e) {
-if (e.isTransient()) {
-            LOG.log(DEBUG, "Cannot write " + key + " now: " + e.getMessage());
-            return false;
-        }
+            if (e.isTransient()) {
+                LOG.log(DEBUG, "Cannot write " + key + " now: " + e.getMessage());
+                return false;
+            }
             giveUp(e);
         }
         return true;

@@ -86,9 +86,9 @@ public final class Imported {
                 LOG.log(INFO, "Imported %d keys from %s".formatted(config.get().size(), prefixes));
                 return new Imported(prefixes, config, running, started);
             } catch (ConcordException e) {
-if (!e.isTransient()) {
-throw e;
-}
+                if (!e.isTransient()) {
+                    throw e;
+                }
                 String problem =
                         "Cannot read the configuration under '%s': %s. "
                                 .formatted(root, e.getMessage());

@@ -9,12 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Machines in a network of their own, by `tests/system/machines`: each has a shell that keeps
-/// its variables and its directory from one command to the next.
+/// Machines in a network of their own, by `tests/system/machines`: each has a shell that keeps its
+/// variables and its directory from one command to the next.
 final class Machines implements AutoCloseable {
 
-    private static final Path SCRIPT =
-            Image.ROOT.resolve("tests/system/machines").toAbsolutePath();
+    private static final Path SCRIPT = Image.ROOT.resolve("tests/system/machines").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Path shared;

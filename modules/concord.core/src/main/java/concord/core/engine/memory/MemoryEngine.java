@@ -57,7 +57,13 @@ public final class MemoryEngine implements Engine {
         this.clock = clock;
         this.node = settings.get(Settings.NODE_ID);
         this.bounds = MemoryBounds.of(settings);
-        this.cluster = new ClusterOfOne(node, settings.get(Settings.CLUSTER_NAME), "memory", "a store in memory has no other members; open a durable one with" + " cluster.members");
+        this.cluster =
+                new ClusterOfOne(
+                        node,
+                        settings.get(Settings.CLUSTER_NAME),
+                        "memory",
+                        "a store in memory has no other members; open a durable one with"
+                                + " cluster.members");
     }
 
     @Override

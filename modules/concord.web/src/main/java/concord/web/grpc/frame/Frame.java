@@ -75,7 +75,8 @@ public final class Frame {
     /// Writes a frame header.
     ///
     /// @param length the payload length
-    public static void begin(ByteArrayOutputStream to, int length, int type, int flags, int stream) {
+    public static void begin(
+            ByteArrayOutputStream to, int length, int type, int flags, int stream) {
         to.write(length >>> 16);
         to.write(length >>> 8);
         to.write(length);

@@ -83,11 +83,11 @@ public final class Frames {
         var block = new ByteArrayOutputStream(BEGIN.length + Frame.HEADER_BYTES + REQUEST_ID_BYTES);
         block.writeBytes(BEGIN);
         for (int i = 0; i < fields.length; i += 2) {
-if (!fields[i + 1].isEmpty()) {
-field(block, fields[i], fields[i + 1]);
-}
-}
-return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
+            if (!fields[i + 1].isEmpty()) {
+                field(block, fields[i], fields[i + 1]);
+            }
+        }
+        return frame(Frame.HEADERS, Frame.END_HEADERS, block.toByteArray(), 0, block.size());
     }
 
     /// Adds a DATA frame with part of a message.

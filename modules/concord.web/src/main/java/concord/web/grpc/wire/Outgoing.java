@@ -216,7 +216,7 @@ final class Outgoing {
             return;
         }
         var trailers = refusal.with(Refusal.REQUEST_ID, requestId).trailers();
-Frames frames = frames(0).refusal(refusal.status().value(), refusal.message(), trailers);
+        Frames frames = frames(0).refusal(refusal.status().value(), refusal.message(), trailers);
         write(streams.isReceiving(streamId) ? frames.reset(Http2ErrorCode.NO_ERROR) : frames);
     }
 

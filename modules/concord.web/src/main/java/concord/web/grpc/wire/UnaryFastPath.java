@@ -75,7 +75,8 @@ final class UnaryFastPath implements Bypass {
     }
 
     @Override
-    public boolean take(int stream, List<HeaderBlocks.Field> fields, byte[] bytes, int from, int to) {
+    public boolean take(
+            int stream, List<HeaderBlocks.Field> fields, byte[] bytes, int from, int to) {
         FlowControl.Outbound window = borrowed;
         if (window == null
                 || stream % 2 == 0
@@ -104,7 +105,7 @@ final class UnaryFastPath implements Bypass {
     @Override
     public boolean mustSee(byte[] bytes, int at) {
         // Helidon rejects an update of the wrong size.
-return Frame.type(bytes, at) == Frame.WINDOW_UPDATE
+        return Frame.type(bytes, at) == Frame.WINDOW_UPDATE
                 && Frame.length(bytes, at) == Integer.BYTES;
     }
 
