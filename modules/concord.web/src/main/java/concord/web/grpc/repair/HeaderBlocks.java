@@ -53,6 +53,8 @@ public final class HeaderBlocks {
     private static final int REMEMBERED = 0x40;
     private static final int RESIZED = 0x20;
 
+    /// A header field.
+    ///
     /// @param nameIndex the name's index in the static table, or 0 for a literal name
     public record Field(int nameIndex, String name, String value) {
 
