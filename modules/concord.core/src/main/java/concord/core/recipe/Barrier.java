@@ -48,8 +48,8 @@ public final class Barrier {
     /// outages.
     ///
     /// @return false on timeout, after which this process is not counted
-    public boolean await(Duration deadline) {
-        Deadline time = Deadline.of(deadline);
+    public boolean await(Duration timeout) {
+        Deadline time = Deadline.of(timeout);
         boolean hasArrived = false;
         // One key for all its leases, since the last one may outlive an outage.
         Key own = null;

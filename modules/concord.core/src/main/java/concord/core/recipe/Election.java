@@ -30,8 +30,8 @@ public final class Election {
     ///
     /// @param candidate the identity that [#leader()] reports
     /// @return the leadership, or empty on timeout
-    public Optional<Leadership> campaign(String candidate, Duration deadline) {
-        return QueueEntry.acquire(store, prefix, Value.of(candidate), ttl, 1, deadline)
+    public Optional<Leadership> campaign(String candidate, Duration timeout) {
+        return QueueEntry.acquire(store, prefix, Value.of(candidate), ttl, 1, timeout)
                 .map(Leadership::new);
     }
 

@@ -56,8 +56,8 @@ public final class Lock implements ReleasedLock {
     /// Waits up to the given timeout to acquire the lock.
     ///
     /// @return the held lock, or empty on timeout
-    public Optional<Held> acquire(Duration deadline) {
-        return QueueEntry.acquire(store, Claim.Kind.LOCK.queue(name), holder, ttl, 1, deadline)
+    public Optional<Held> acquire(Duration timeout) {
+        return QueueEntry.acquire(store, Claim.Kind.LOCK.queue(name), holder, ttl, 1, timeout)
                 .map(Held::new);
     }
 

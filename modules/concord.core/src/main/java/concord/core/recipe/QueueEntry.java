@@ -65,8 +65,8 @@ final class QueueEntry implements AutoCloseable {
     /// @param ttl how long the entry survives its last keep-alive
     /// @return the entry, or empty on timeout
     static Optional<QueueEntry> acquire(
-            Store store, String prefix, Value value, Duration ttl, int permits, Duration deadline) {
-        return acquire(store, prefix, value, ttl, new Queue("", any -> true, permits), deadline);
+            Store store, String prefix, Value value, Duration ttl, int permits, Duration timeout) {
+        return acquire(store, prefix, value, ttl, new Queue("", any -> true, permits), timeout);
     }
 
     /// Joins a queue in which only some predecessors block this entry.

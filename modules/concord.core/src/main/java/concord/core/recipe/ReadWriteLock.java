@@ -33,20 +33,20 @@ public final class ReadWriteLock {
     /// Waits up to the given timeout to acquire the shared read lock.
     ///
     /// @return the held lock, or empty on timeout
-    public Optional<Lock.Held> read(Duration deadline) {
-        return acquire(new QueueEntry.Queue(READS, key -> key.endsWith(WRITES), 1), deadline);
+    public Optional<Lock.Held> read(Duration timeout) {
+        return acquire(new QueueEntry.Queue(READS, key -> key.endsWith(WRITES), 1), timeout);
     }
 
     /// Waits up to the given timeout to acquire the exclusive write lock.
     ///
     /// @return the held lock, or empty on timeout
-    public Optional<Lock.Held> write(Duration deadline) {
-        return acquire(new QueueEntry.Queue(WRITES, any -> true, 1), deadline);
+    public Optional<Lock.Held> write(Duration timeout) {
+        return acquire(new QueueEntry.Queue(WRITES, any -> true, 1), timeout);
     }
 
-    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration deadline) {
+    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration timeout) {
         return QueueEntry.acquire(
-                        store, prefix, Value.of(Claim.thisProcess()), ttl, queue, deadline)
+                        store, prefix, Value.of(Claim.thisProcess()), ttl, queue, timeout)
                 .map(Lock.Held::new);
     }
 }

@@ -34,10 +34,10 @@ public final class Semaphore {
     /// Waits up to the given timeout to acquire a permit.
     ///
     /// @return the permit, or empty on timeout
-    public Optional<Permit> acquire(Duration deadline) {
+    public Optional<Permit> acquire(Duration timeout) {
         String prefix = Claim.Kind.SEMAPHORE.queue(name);
         return QueueEntry.acquire(
-                        store, prefix, Value.of(Claim.thisProcess()), ttl, permits, deadline)
+                        store, prefix, Value.of(Claim.thisProcess()), ttl, permits, timeout)
                 .map(Permit::new);
     }
 
