@@ -8,6 +8,5 @@ import concord.raft.peer.Peer;
 /// @param member its id and advertised address
 /// @param sentMillis the send time, by the sender's wall clock
 /// @param instance a random number chosen when the sender starts
-/// @param sequence counts the announcements; unique together with `instance`. It starts at 0 if the
-///   sender reads only version 1, and is otherwise negative.
+/// @param sequence counts the announcements; unique together with `instance`.
 record Announcement(String cluster, Peer member, long sentMillis, long instance, long sequence) {}

@@ -29,11 +29,11 @@ import javax.crypto.spec.SecretKeySpec;
 /// | 2 | its port |
 /// | 32 | HMAC-SHA256 of all before, by the key |
 ///
-/// In version 2 the key comes from the secret by PBKDF2, since anyone on the subnet can test
-/// guesses against a datagram. In version 1 it is the secret itself.
+/// The key comes from the secret by PBKDF2, since anyone on the subnet can test guesses against a
+/// datagram.
 final class AnnouncementFormat {
 
-    /// The newest version.
+    /// Version 1 is retired. Its key was the secret itself.
     static final int VERSION = 2;
 
     /// An upper bound on the size of an announcement.
@@ -45,26 +45,14 @@ final class AnnouncementFormat {
 
     private static final int ITERATIONS = 100_000;
 
-    private final int version;
     private final SecretKeySpec key;
 
-    private AnnouncementFormat(int version, byte[] key) {
-        this.version = version;
-        this.key = new SecretKeySpec(key, ALGORITHM);
-    }
-
-    /// Version 1.
-    static AnnouncementFormat bare(String secret) {
-        return new AnnouncementFormat(1, secret.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /// Version 2.
-    static AnnouncementFormat derived(String cluster, String secret) {
+    AnnouncementFormat(String cluster, String secret) {
         byte[] salt = ("concord multicast 2 " + cluster).getBytes(StandardCharsets.UTF_8);
         var input = new PBEKeySpec(secret.toCharArray(), salt, ITERATIONS, 256);
         try {
             var factory = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256");
-            return new AnnouncementFormat(VERSION, factory.generateSecret(input).getEncoded());
+            this.key = new SecretKeySpec(factory.generateSecret(input).getEncoded(), ALGORITHM);
         } catch (GeneralSecurityException e) {
             throw new ConcordException.Internal("this JDK does not provide PBKDF2", e);
         }
@@ -73,7 +61,7 @@ final class AnnouncementFormat {
     /// The datagram of an announcement, signed.
     byte[] write(Announcement announcement) {
         ByteBuffer out = ByteBuffer.allocate(MAX_BYTES);
-        out.putInt(MAGIC).put((byte) version);
+        out.putInt(MAGIC).put((byte) VERSION);
         out.putLong(announcement.sentMillis());
         out.putLong(announcement.instance()).putLong(announcement.sequence());
         putText(out, announcement.cluster());
@@ -92,8 +80,7 @@ final class AnnouncementFormat {
         }
         ByteBuffer in = ByteBuffer.wrap(datagram, 0, datagram.length - SIGNATURE_BYTES);
         try {
-            int version = in.getInt() == MAGIC ? in.get() : 0;
-            if (version < 1 || version > VERSION) {
+            if (in.getInt() != MAGIC || in.get() != VERSION) {
                 return Optional.empty();
             }
             long sentMillis = in.getLong();

@@ -20,7 +20,7 @@ final class AnnouncementReceiver {
     private final String cluster;
     private final Peer self;
     private final long instance;
-    private final List<Signer> signers;
+    private final List<AnnouncementFormat> signers;
     private final Surroundings surroundings;
     private final DiscoveredMembers members;
     private final System.Logger log;
@@ -37,7 +37,7 @@ final class AnnouncementReceiver {
             String cluster,
             Peer self,
             long instance,
-            List<Signer> signers,
+            List<AnnouncementFormat> signers,
             Surroundings surroundings,
             DiscoveredMembers members,
             System.Logger log) {
@@ -60,8 +60,7 @@ final class AnnouncementReceiver {
         if (!announcement.cluster().equals(cluster)) {
             return Verdict.OTHER_CLUSTER; // checked first: it may use another secret
         }
-        Optional<Signer> signer = signers.stream().filter(it -> it.isSigned(datagram)).findFirst();
-        if (signer.isEmpty()) {
+        if (signers.stream().noneMatch(it -> it.isSigned(datagram))) {
             return Verdict.FORGED;
         }
         if (announcement.instance() == instance) {
@@ -70,10 +69,7 @@ final class AnnouncementReceiver {
         return switch (replays.check(announcement, surroundings.wallClock().millis())) {
             case REPLAYED -> Verdict.REPLAYED;
             case OUTSIDE_WINDOW -> Verdict.OUTSIDE_WINDOW;
-            case FRESH -> {
-                signer.get().heard(announcement);
-                yield note(announcement.member());
-            }
+            case FRESH -> note(announcement.member());
         };
     }
 

@@ -48,7 +48,7 @@ final class MulticastDiscovery implements Discovery {
     private final Peer self;
     private final boolean announces;
     private final Surroundings surroundings;
-    private final List<Signer> signers;
+    private final List<AnnouncementFormat> signers;
     private final MulticastLink link;
     private final Selector selector;
     private final SelectionKey readable;
@@ -60,7 +60,10 @@ final class MulticastDiscovery implements Discovery {
 
     private final AtomicInteger unbrokenRounds = new AtomicInteger();
 
+    /// Fallback for 0.4.0: the sequence is negative, because such a member would otherwise take
+    /// this one for an older release, and sign with the secret itself.
     private long sequence = Long.MIN_VALUE;
+
     private boolean failing;
 
     private volatile boolean closed;
@@ -79,10 +82,7 @@ final class MulticastDiscovery implements Discovery {
         this.self = self;
         this.announces = announces;
         this.surroundings = surroundings;
-        this.signers =
-                secrets.stream()
-                        .map(it -> new Signer(cluster, it, surroundings::nanoTime))
-                        .toList();
+        this.signers = secrets.stream().map(it -> new AnnouncementFormat(cluster, it)).toList();
         this.link = link;
         this.selector = selector;
         this.readable = link.channel().register(selector, SelectionKey.OP_READ);
@@ -182,13 +182,13 @@ final class MulticastDiscovery implements Discovery {
     /// @return whether any interface has taken it
     private boolean send() {
         int sent = 0;
-        for (Signer signer : signers) {
+        for (AnnouncementFormat signer : signers) {
             sent += link.send(() -> announcement(signer));
         }
         return sent > 0;
     }
 
-    private byte[] announcement(Signer signer) {
+    private byte[] announcement(AnnouncementFormat signer) {
         return signer.write(
                 new Announcement(
                         cluster, self, surroundings.wallClock().millis(), instance, sequence++));

@@ -11,7 +11,7 @@ enum Verdict {
     OWN(Level.OFF, "sent by this member"),
 
     /// Other traffic on the same port, or a later version.
-    MALFORMED(Level.DEBUG, "malformed or newer than version " + AnnouncementFormat.VERSION),
+    MALFORMED(Level.DEBUG, "malformed or not of version " + AnnouncementFormat.VERSION),
 
     /// Another cluster may use the same group.
     OTHER_CLUSTER(Level.DEBUG, "from other clusters"),

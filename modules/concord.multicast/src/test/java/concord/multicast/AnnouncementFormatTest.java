@@ -29,27 +29,25 @@ class AnnouncementFormatTest {
                     0x0123_4567_89ab_cdefL,
                     42);
 
-    private final AnnouncementFormat format = AnnouncementFormat.bare("0123456789abcdef");
+    private static final AnnouncementFormat FORMAT =
+            new AnnouncementFormat("concord", "0123456789abcdef");
 
     /// Any change to the bytes needs a new version, so that members can tell the formats apart.
-    @ParameterizedTest
-    @ValueSource(ints = {1, AnnouncementFormat.VERSION})
-    void theBytesArePinned(int version) throws IOException {
-        AnnouncementFormat pinned =
-                version == 1 ? format : AnnouncementFormat.derived("concord", "0123456789abcdef");
+    @Test
+    void theBytesArePinned() throws IOException {
         byte[] golden =
                 HexFormat.of()
                         .parseHex(
                                 Files.readString(
                                                 Path.of(
                                                         "src/test/golden/announcement-format-"
-                                                                + version
+                                                                + AnnouncementFormat.VERSION
                                                                 + ".txt"))
                                         .strip());
         assertEquals(
-                HexFormat.of().formatHex(golden), HexFormat.of().formatHex(pinned.write(KNOWN)));
+                HexFormat.of().formatHex(golden), HexFormat.of().formatHex(FORMAT.write(KNOWN)));
         assertEquals(Optional.of(KNOWN), AnnouncementFormat.read(golden));
-        assertTrue(pinned.isSigned(golden));
+        assertTrue(FORMAT.isSigned(golden));
     }
 
     @Test
@@ -58,44 +56,47 @@ class AnnouncementFormatTest {
         String host = "h".repeat(253);
         Announcement longest =
                 new Announcement(name, new Peer(name, new Endpoint(host, 65_535)), -1, -1, -1);
-        byte[] datagram = format.write(longest);
+        byte[] datagram = FORMAT.write(longest);
         assertTrue(datagram.length < AnnouncementFormat.MAX_BYTES);
         assertEquals(Optional.of(longest), AnnouncementFormat.read(datagram));
-        assertTrue(format.isSigned(datagram));
+        assertTrue(FORMAT.isSigned(datagram));
     }
 
     @Test
     void anotherSecretSignsOtherwise() {
-        assertFalse(AnnouncementFormat.bare("0123456789abcdeg").isSigned(format.write(KNOWN)));
+        assertFalse(
+                new AnnouncementFormat("concord", "0123456789abcdeg")
+                        .isSigned(FORMAT.write(KNOWN)));
     }
 
     @Test
     void everyBitIsSigned() {
-        byte[] datagram = format.write(KNOWN);
+        byte[] datagram = FORMAT.write(KNOWN);
         for (int bit = 0; bit < datagram.length * 8; bit++) {
             byte[] changed = datagram.clone();
             changed[bit / 8] ^= (byte) (1 << bit % 8);
-            assertFalse(format.isSigned(changed), "bit " + bit);
+            assertFalse(FORMAT.isSigned(changed), "bit " + bit);
         }
     }
 
     @Test
     void aTruncatedOrOverlongAnnouncementIsRefused() {
-        byte[] datagram = format.write(KNOWN);
+        byte[] datagram = FORMAT.write(KNOWN);
         for (int length = 0; length < datagram.length; length++) {
             byte[] cut = Arrays.copyOf(datagram, length);
             assertEquals(Optional.empty(), AnnouncementFormat.read(cut), "cut to " + length);
-            assertFalse(format.isSigned(cut), "cut to " + length);
+            assertFalse(FORMAT.isSigned(cut), "cut to " + length);
         }
         byte[] longer = Arrays.copyOf(datagram, datagram.length + 1);
         assertEquals(Optional.empty(), AnnouncementFormat.read(longer));
-        assertFalse(format.isSigned(longer));
+        assertFalse(FORMAT.isSigned(longer));
     }
 
-    @Test
-    void anotherVersionIsNotRead() {
-        byte[] datagram = format.write(KNOWN);
-        datagram[4] = AnnouncementFormat.VERSION + 1;
+    @ParameterizedTest
+    @ValueSource(bytes = {1, AnnouncementFormat.VERSION + 1})
+    void anotherVersionIsNotRead(byte version) {
+        byte[] datagram = FORMAT.write(KNOWN);
+        datagram[4] = version;
         assertEquals(Optional.empty(), AnnouncementFormat.read(datagram));
     }
 
@@ -109,7 +110,7 @@ class AnnouncementFormatTest {
             byte[] datagram = random.nextBoolean() ? noise(random) : damaged(random);
             try {
                 AnnouncementFormat.read(datagram);
-                assertFalse(format.isSigned(datagram));
+                assertFalse(FORMAT.isSigned(datagram));
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
                         "-Dseed=" + seed + " " + HexFormat.of().formatHex(datagram), e);
@@ -125,7 +126,7 @@ class AnnouncementFormatTest {
 
     /// The version and the magic bytes stay right, so that the rest is read.
     private byte[] damaged(RandomGenerator random) {
-        byte[] datagram = format.write(KNOWN);
+        byte[] datagram = FORMAT.write(KNOWN);
         int at = random.nextInt(5, datagram.length);
         datagram[at] ^= (byte) random.nextInt(1, 256);
         if (random.nextBoolean()) {

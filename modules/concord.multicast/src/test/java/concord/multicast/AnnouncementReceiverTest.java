@@ -1,9 +1,7 @@
 package concord.multicast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
@@ -24,17 +22,18 @@ class AnnouncementReceiverTest {
     private static final Endpoint ONE = new Endpoint("10.0.0.1", 7000);
     private static final Endpoint TWO = new Endpoint("10.0.0.2", 7000);
 
+    private static final AnnouncementFormat FORMAT =
+            new AnnouncementFormat("concord", "0123456789abcdef");
+
     private final HandClock clock = new HandClock();
-    private final AnnouncementFormat format = AnnouncementFormat.bare("0123456789abcdef");
     private final DiscoveredMembers members = new DiscoveredMembers(clock::nanoTime);
     private final RecordedLog log = new RecordedLog();
-    private final Signer signer = new Signer("concord", "0123456789abcdef", clock::nanoTime);
     private final AnnouncementReceiver receiver =
             new AnnouncementReceiver(
                     "concord",
                     new Peer("n1", ONE),
                     OWN_INSTANCE,
-                    List.of(signer),
+                    List.of(FORMAT),
                     clock,
                     members,
                     log);
@@ -42,35 +41,23 @@ class AnnouncementReceiverTest {
 
     @Test
     void aMemberIsDiscoveredAndReportedOnce() {
-        assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n2", TWO))));
+        assertEquals(Verdict.ACCEPTED, receiver.receive(FORMAT.write(from("n2", TWO))));
         clock.pass(Duration.ofSeconds(1));
-        assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n2", TWO))));
+        assertEquals(Verdict.ACCEPTED, receiver.receive(FORMAT.write(from("n2", TWO))));
         assertEquals(Set.of(TWO), members.endpoints());
         assertEquals("[INFO multicast: n2 is at 10.0.0.2:7000]", log.lines().toString());
     }
 
     @Test
-    void neitherAnUpgradedMemberNorAReplayKeepsTheBareSecretInUse() {
-        byte[] old = format.write(from("n2", TWO));
-        assertEquals(Verdict.ACCEPTED, receiver.receive(old));
-        assertTrue(format.isSigned(signer.write(from("n1", ONE))));
-
-        clock.pass(DiscoveredMembers.SILENCE);
-        sequence = Long.MIN_VALUE;
-        assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n3", TWO))));
-        assertEquals(Verdict.REPLAYED, receiver.receive(old));
-        assertFalse(format.isSigned(signer.write(from("n1", ONE))));
-    }
-
-    @Test
     void aForgedAnnouncementIsRefused() {
-        byte[] forged = AnnouncementFormat.bare("fedcba9876543210").write(from("n2", TWO));
+        byte[] forged =
+                new AnnouncementFormat("concord", "fedcba9876543210").write(from("n2", TWO));
         assertRefused(Verdict.FORGED, forged);
     }
 
     @Test
     void aReplayedAnnouncementIsRefused() {
-        byte[] recorded = format.write(from("n2", TWO));
+        byte[] recorded = FORMAT.write(from("n2", TWO));
         assertEquals(Verdict.ACCEPTED, receiver.receive(recorded));
         clock.pass(Duration.ofSeconds(11));
         assertRefused(Verdict.REPLAYED, recorded);
@@ -84,17 +71,18 @@ class AnnouncementReceiverTest {
     void anotherClusterIsRefusedWhateverItsSecret() {
         Announcement other =
                 new Announcement("other", new Peer("n2", TWO), clock.millis(), OTHER_INSTANCE, 0);
-        assertRefused(Verdict.OTHER_CLUSTER, format.write(other));
+        assertRefused(Verdict.OTHER_CLUSTER, FORMAT.write(other));
         assertRefused(
-                Verdict.OTHER_CLUSTER, AnnouncementFormat.bare("fedcba9876543210").write(other));
+                Verdict.OTHER_CLUSTER,
+                new AnnouncementFormat("concord", "fedcba9876543210").write(other));
     }
 
     @Test
     void clocksMayDifferALittle() {
-        byte[] early = format.write(from("n2", TWO));
+        byte[] early = FORMAT.write(from("n2", TWO));
         clock.pass(AnnouncementReceiver.WINDOW);
         assertEquals(Verdict.ACCEPTED, receiver.receive(early));
-        byte[] late = format.write(from("n3", ONE));
+        byte[] late = FORMAT.write(from("n3", ONE));
         clock.setWall(AnnouncementReceiver.WINDOW.negated().minusMillis(1));
         assertEquals(Verdict.OUTSIDE_WINDOW, receiver.receive(late));
     }
@@ -103,14 +91,14 @@ class AnnouncementReceiverTest {
     void aMembersOwnAnnouncementIsIgnored() {
         assertRefused(
                 Verdict.OWN,
-                format.write(
+                FORMAT.write(
                         new Announcement(
                                 "concord", new Peer("n1", ONE), clock.millis(), OWN_INSTANCE, 0)));
     }
 
     @Test
     void aSecondMemberWithThisIdIsDetected() {
-        assertRefused(Verdict.SAME_ID, format.write(from("n1", TWO)));
+        assertRefused(Verdict.SAME_ID, FORMAT.write(from("n1", TWO)));
     }
 
     /// Announcements tampered with in every way that does not require the secret.
@@ -120,7 +108,7 @@ class AnnouncementReceiverTest {
         System.out.println("Random datagrams begin with -Dseed=" + seed);
         RandomGenerator random = new SplittableRandom(seed);
         for (int i = 0; i < 20_000; i++) {
-            byte[] datagram = damaged(format.write(from("n2", TWO)), random);
+            byte[] datagram = damaged(FORMAT.write(from("n2", TWO)), random);
             try {
                 assertNotEquals(Verdict.ACCEPTED, receiver.receive(datagram));
                 assertEquals(Set.of(), members.endpoints());
@@ -129,7 +117,7 @@ class AnnouncementReceiverTest {
                         "-Dseed=" + seed + " " + HexFormat.of().formatHex(datagram), e);
             }
         }
-        assertEquals(Verdict.ACCEPTED, receiver.receive(format.write(from("n2", TWO))));
+        assertEquals(Verdict.ACCEPTED, receiver.receive(FORMAT.write(from("n2", TWO))));
     }
 
     private static byte[] damaged(byte[] datagram, RandomGenerator random) {

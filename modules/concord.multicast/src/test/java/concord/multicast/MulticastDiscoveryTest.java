@@ -104,7 +104,7 @@ class MulticastDiscoveryTest {
 
     @Test
     void aRecordedDatagramIsRefused() throws IOException {
-        AnnouncementFormat format = AnnouncementFormat.bare(SECRET);
+        AnnouncementFormat format = new AnnouncementFormat("concord", SECRET);
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
             byte[] recorded = format.write(announcement("n2", TWO, 1));
@@ -124,7 +124,7 @@ class MulticastDiscoveryTest {
         long seed = Long.getLong("seed", new SplittableRandom().nextLong(1_000_000));
         System.out.println("Damaged datagrams begin with -Dseed=" + seed);
         RandomGenerator random = new SplittableRandom(seed);
-        AnnouncementFormat format = AnnouncementFormat.bare(SECRET);
+        AnnouncementFormat format = new AnnouncementFormat("concord", SECRET);
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
             for (int i = 0; i < 500; i++) {
@@ -144,18 +144,10 @@ class MulticastDiscoveryTest {
     }
 
     @Test
-    void theBareSecretSignsOnlyWhileAMemberOfVersion1IsHeard() throws IOException {
-        AnnouncementFormat old = AnnouncementFormat.bare(SECRET);
+    void theSequenceIsNegative() throws IOException {
         try (MulticastLink link = MulticastLink.open(group);
-                Discovery one = open("n1", ONE, SECRET)) {
-            assertFalse(old.isSigned(next(link)));
-
-            link.send(() -> old.write(announcement("n2", TWO, 1)));
-            await(() -> old.isSigned(next(link)));
-            assertEquals(Set.of(ONE, TWO), one.endpoints());
-
-            clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
-            await(() -> !old.isSigned(next(link)));
+                Discovery _ = open("n1", ONE, SECRET)) {
+            assertTrue(AnnouncementFormat.read(next(link)).orElseThrow().sequence() < 0);
         }
     }
 
