@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
-import concord.core.spi.Machine;
+import concord.raft.message.Capabilities;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Members are upgraded to one that speaks a newer format, one after the other.
 class FormatsTest {
 
-    private static final int OLD = Machine.FIRST_FORMAT;
+    private static final int OLD = Capabilities.UNREPORTED.commandFormat();
     private static final int NEW = OLD + 1;
 
     @TempDir Path directory;

@@ -121,9 +121,10 @@ public sealed interface Command
         };
     }
 
-    /// The oldest format that can hold it. A member that reads only older ones cannot apply it.
+    /// The format that all members must read before it is proposed, or 0 if every release that can
+    /// run beside this one reads it. A command of a new format overrides this.
     default int format() {
-        return Formats.of(this);
+        return 0;
     }
 
     /// Writes one key.

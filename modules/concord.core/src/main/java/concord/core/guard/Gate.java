@@ -1,7 +1,7 @@
 package concord.core.guard;
 
 import concord.core.ConcordException;
-import concord.core.command.Command;
+import concord.core.command.Codec;
 import concord.core.machine.AccessTable;
 import concord.core.machine.AccessTable.Known;
 import concord.core.machine.AttributeTable;
@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Watches can be idle for days, so they are rechecked whenever tokens or roles change.
 public final class Gate {
-
-    private static final int PERMITS_FORMAT =
-            new Command.Permitted(Permit.ANONYMOUS, new Command.Tick(0)).format();
 
     private final StoreMachine machine;
     private final Supplier<Instant> clock;
@@ -61,8 +58,8 @@ public final class Gate {
 
     /// Whether all members can apply a write with a permit.
     boolean takesPermits(Engine engine) {
-        return machine.reachedFormat() >= PERMITS_FORMAT
-                || engine.commandFormat() >= PERMITS_FORMAT;
+        return machine.reachedFormat() >= Codec.BOUNDED_FORMAT
+                || engine.commandFormat() >= Codec.BOUNDED_FORMAT;
     }
 
     /// Returns the permit for a caller's current rights. The tables are read first, so that the

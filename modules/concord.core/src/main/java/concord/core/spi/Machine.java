@@ -14,8 +14,7 @@ import java.util.Optional;
 /// unreliable and the engine must stop the member.
 public interface Machine {
 
-    /// The command format of 0.1.0-SNAPSHOT, assumed for members that do not advertise their
-    /// formats.
+    /// The command format of a machine that has applied no entry of a later one.
     int FIRST_FORMAT = 4;
 
     /// Returns the newest command format that this machine reads. An engine writes each entry in

@@ -36,8 +36,9 @@ public interface Proposal {
         return true;
     }
 
-    /// Returns the command format that introduced this command ([Machine#commandFormat]). An engine
-    /// rejects the proposal while any member reads only older formats.
+    /// Returns the command format that introduced this command ([Machine#commandFormat]), or 0 if
+    /// every release that can run beside this one reads it. An engine rejects the proposal while
+    /// any member reads only older formats.
     default int format() {
         return 0;
     }

@@ -201,21 +201,18 @@ class GoldenBytesTest {
                                 .permit(),
                         renewal));
         assertGolden("command-format-6-permits.txt", commands, Map.of());
-        commands.forEach((name, command) -> assertEquals(6, command.format(), name));
     }
 
     @Test
     void theCommandThatStartsANewHistory() throws IOException {
         Command command = new Command.ContinueAbove(302);
         assertGolden("command-format-6-history.txt", Map.of("continue-above", command), Map.of());
-        assertEquals(6, command.format());
     }
 
     @Test
     void theCommandThatFormat7Adds() throws IOException {
         Command command = new Command.GrantAndPut(30_000, Put.of("k", Value.of(1)).lease(1L << 52));
         assertGolden("command-format-7.txt", Map.of("grant-and-put", command), Map.of());
-        assertEquals(7, command.format());
         assertEquals(7, Codec.FORMAT, "the newest format has no golden file");
     }
 
@@ -232,7 +229,6 @@ class GoldenBytesTest {
         replies.put("nested-result", new Reply.ToTransact(new TxnResult(true, 9, List.of(nested))));
         replies.put("too-old", new Reply.TooOld(1, 2));
         assertGolden("command-format-5.txt", commandsOfFormat5(), replies);
-        commandsOfFormat5().forEach((name, command) -> assertEquals(5, command.format(), name));
     }
 
     @Test
@@ -256,13 +252,6 @@ class GoldenBytesTest {
                         .machine
                         .access()
                         .tokens());
-    }
-
-    @Test
-    void aCommandSaysWithWhichFormatItCame() {
-        commands().forEach((name, command) -> assertEquals(2, command.format(), name));
-        accessCommands().forEach((name, command) -> assertEquals(3, command.format(), name));
-        restoreCommands().forEach((name, command) -> assertEquals(4, command.format(), name));
     }
 
     private static Driver everythingAndWhoMayDoIt() {

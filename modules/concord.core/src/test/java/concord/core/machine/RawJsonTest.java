@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Condition;
@@ -13,7 +12,6 @@ import concord.core.Delete;
 import concord.core.Entry;
 import concord.core.Index;
 import concord.core.Key;
-import concord.core.Lifetime;
 import concord.core.Predicate;
 import concord.core.Put;
 import concord.core.Query;
@@ -28,7 +26,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Predicates and indexes over raw values, which nothing has validated. [ModelTest] compares
@@ -169,28 +166,6 @@ class RawJsonTest {
         assertEquals(
                 new PostingsEstimate(List.of(INDEX)).of(KEY, Value.json(value.bytes())),
                 new PostingsEstimate(List.of(INDEX, INDEX.includingRaw())).of(KEY, value));
-    }
-
-    @Test
-    void everyCommandThatIncludesRawValuesNeedsFormat6() {
-        commands(IS_ONE, INDEX).forEach(it -> assertTrue(it.format() < 6, it::toString));
-        commands(IS_ONE.includingRaw(), INDEX.includingRaw())
-                .forEach(it -> assertEquals(6, it.format(), it::toString));
-    }
-
-    private static Stream<Command> commands(Predicate predicate, Index index) {
-        Condition where = new Condition.Where(predicate);
-        Put put = Put.of(KEY, ONE).when(where);
-        return Stream.of(
-                new Command.CreateIndex(index),
-                new Command.DeleteWhere(Query.all().where(predicate)),
-                new Command.Write(put),
-                new Command.Write(put.lifetime(new Lifetime.Leased(-1))),
-                new Command.Write(Delete.of(KEY).when(where)),
-                new Command.Transact(Txn.of(Txn.of(put))),
-                new Command.Transact(Txn.of(Txn.of().and(KEY, where))),
-                new Command.Transact(
-                        Txn.of().and(KEY, new Condition.UpTo(Optional.empty(), where))));
     }
 
     @Test

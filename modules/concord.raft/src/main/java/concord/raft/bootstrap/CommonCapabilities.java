@@ -18,8 +18,7 @@ import java.util.stream.Collectors;
 ///
 /// Members exchange capabilities when they open, and whenever they reconnect. A member's last
 /// report stays valid while it is down, until this process exits. A member that has not reported
-/// since this one started is assumed to read only the format of 0.1.0-SNAPSHOT and to have no
-/// limits.
+/// since this one started is assumed to have [Capabilities#UNREPORTED].
 ///
 /// The limits of a member count only once it has opened, since it may never do so.
 ///
@@ -95,9 +94,10 @@ public final class CommonCapabilities {
                 .min(Comparator.comparingLong(id -> of(id).storeMaxBytes()));
     }
 
-    /// Whether this member's newest format is held back until the given member reports.
+    /// Whether a start waits for the report of the given member. It does until the log has this
+    /// member's newest format, so the first write of a new cluster also respects all limits.
     public synchronized boolean awaits(String id) {
-        return !heard.containsKey(id) && now().commandFormat() < own.commandFormat();
+        return !heard.containsKey(id) && reached.getAsInt() < own.commandFormat();
     }
 
     private void update() {

@@ -45,9 +45,6 @@ public final class MembershipController implements AutoCloseable {
 
     static final Duration CHANGE_LIMIT = Duration.ofMinutes(30);
 
-    /// A member that reads only older commands knows neither learners nor seats.
-    private static final int SEATS_FORMAT = 6;
-
     private record Submitted(
             Function<Observation, Planner.Step> command, CompletableFuture<Reply> reply) {}
 
@@ -94,9 +91,6 @@ public final class MembershipController implements AutoCloseable {
 
     /// Runs a command on the controller's thread, and waits for its reply.
     Reply execute(Message.Command command) {
-        if (command instanceof Message.ChangeSeat) {
-            newcomers.common().requireRead(SEATS_FORMAT);
-        }
         return submit(seen -> planner.plan(seen, command));
     }
 

@@ -2,7 +2,6 @@ package concord.raft.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import concord.core.spi.Machine;
 
 /// The capabilities that a member reports to the others.
 ///
@@ -15,9 +14,12 @@ public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxB
     /// No limit was reported.
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
-    /// Assumed for a member that reports nothing, like those of 0.1.0-SNAPSHOT.
+    /// The command format that every release reads which can run beside this one.
+    private static final int ASSUMED_FORMAT = 7;
+
+    /// Assumed for a member that has not reported yet.
     public static final Capabilities UNREPORTED =
-            new Capabilities(Machine.FIRST_FORMAT, UNBOUNDED, UNBOUNDED);
+            new Capabilities(ASSUMED_FORMAT, UNBOUNDED, UNBOUNDED);
 
     /// The capabilities that both have in common.
     public Capabilities and(Capabilities other) {
@@ -46,7 +48,7 @@ public record Capabilities(int commandFormat, long valueMaxBytes, long storeMaxB
 
     public static Capabilities read(JsonNode object) {
         return new Capabilities(
-                object.path("commandFormat").asInt(Machine.FIRST_FORMAT),
+                object.path("commandFormat").asInt(ASSUMED_FORMAT),
                 object.path("valueMaxBytes").asLong(UNBOUNDED),
                 object.path("storeMaxBytes").asLong(UNBOUNDED));
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The newest format that all members read, and the smallest of their limits.
 class CommonCapabilitiesTest {
 
-    private static final Capabilities OWN = new Capabilities(6, 1000, 5000);
+    private static final Capabilities OWN = new Capabilities(9, 1000, 5000);
 
     private final AtomicInteger reached = new AtomicInteger();
     private final CommonCapabilities common = new CommonCapabilities("n1", OWN, reached::get);
@@ -41,27 +41,27 @@ class CommonCapabilitiesTest {
     }
 
     @Test
-    void beforeTheMembersAreKnownOnlyTheFirstFormatIs() {
-        assertEquals(new Capabilities(4, 1000, 5000), common.now());
-        common.heard("n2", new Capabilities(5, 900, 5000));
-        assertEquals(new Capabilities(4, 1000, 5000), common.now());
+    void beforeTheMembersAreKnownOnlyTheAssumedFormatIs() {
+        assertEquals(new Capabilities(7, 1000, 5000), common.now());
+        common.heard("n2", new Capabilities(8, 900, 5000));
+        assertEquals(new Capabilities(7, 1000, 5000), common.now());
     }
 
     @Test
-    void aMemberThatWasNotHeardReadsTheFirstFormatAndNamesNoLimits() {
+    void aMemberThatWasNotHeardReadsTheAssumedFormatAndNamesNoLimits() {
         common.members(List.of("n1", "n2", "n3"));
-        common.heard("n2", new Capabilities(5, 900, 7000));
-        assertEquals(new Capabilities(4, 900, 5000), common.now());
-        common.heard("n3", new Capabilities(7, 2000, 4000));
-        assertEquals(new Capabilities(5, 900, 4000), common.now());
+        common.heard("n2", new Capabilities(8, 900, 7000));
+        assertEquals(new Capabilities(7, 900, 5000), common.now());
+        common.heard("n3", new Capabilities(10, 2000, 4000));
+        assertEquals(new Capabilities(8, 900, 4000), common.now());
     }
 
     @Test
     void aMembersLatestReportAppliesUntilItIsRemoved() {
         common.members(List.of("n1", "n2"));
-        common.heard("n2", new Capabilities(5, 900, 5000));
-        common.heard("n2", new Capabilities(6, 800, 5000));
-        assertEquals(new Capabilities(6, 800, 5000), common.now());
+        common.heard("n2", new Capabilities(8, 900, 5000));
+        common.heard("n2", new Capabilities(9, 800, 5000));
+        assertEquals(new Capabilities(9, 800, 5000), common.now());
         common.members(List.of("n1"));
         assertEquals(OWN, common.now());
     }
@@ -69,37 +69,37 @@ class CommonCapabilitiesTest {
     @Test
     void oneThatIsAboutToBeAddedCountsFromTheMomentThatItIs() {
         common.members(List.of("n1"));
-        common.heard("n2", new Capabilities(6, 900, 4000));
+        common.heard("n2", new Capabilities(9, 900, 4000));
         assertEquals(OWN, common.now());
         common.members(List.of("n1", "n2"));
-        assertEquals(new Capabilities(6, 900, 4000), common.now());
+        assertEquals(new Capabilities(9, 900, 4000), common.now());
     }
 
     @Test
     void theFormatNeverDecreasesAndAMemberThatCannotReadItIsNotAdded() {
         common.members(List.of("n1", "n2"));
-        common.heard("n2", new Capabilities(5, 900, 5000));
+        common.heard("n2", new Capabilities(8, 900, 5000));
         common.heard("n2", Capabilities.UNREPORTED);
-        assertEquals(new Capabilities(5, 1000, 5000), common.now());
+        assertEquals(new Capabilities(8, 1000, 5000), common.now());
         String refusal =
                 refusal(
                         () -> common.requireReads("n3", Capabilities.UNREPORTED),
                         "INVALID_REQUEST");
-        assertTrue(refusal.startsWith("n3 reads command formats up to 4"), refusal);
+        assertTrue(refusal.startsWith("n3 reads command formats up to 7"), refusal);
     }
 
     @Test
     void everyMemberIsAssumedToReadTheFormatOfTheLog() {
-        reached.set(5);
-        assertEquals(5, common.now().commandFormat());
-        common.requireRead(5);
+        reached.set(8);
+        assertEquals(8, common.now().commandFormat());
+        common.requireRead(8);
         common.members(List.of("n1", "n2", "n3"));
-        assertEquals(5, common.now().commandFormat());
+        assertEquals(8, common.now().commandFormat());
         common.heard("n3", OWN);
-        String refusal = refusal(() -> common.requireRead(6), "CLUSTER_UNAVAILABLE");
+        String refusal = refusal(() -> common.requireRead(9), "CLUSTER_UNAVAILABLE");
         assertTrue(
                 refusal.contains(
-                        "command format 6, but support for it is not yet confirmed by n2."),
+                        "command format 9, but support for it is not yet confirmed by n2."),
                 refusal);
     }
 
@@ -122,21 +122,21 @@ class CommonCapabilitiesTest {
     @Test
     void anOpeningMemberLimitsOnlyWhatItCouldNotReceive() {
         var large =
-                new CommonCapabilities("n1", new Capabilities(6, 64L << 20, 5000), reached::get);
+                new CommonCapabilities("n1", new Capabilities(9, 64L << 20, 5000), reached::get);
         large.members(List.of("n1", "n2"));
         large.heard(
                 new Handshake("n2", "test", "", "", List.of(), 3)
                         .with(
-                                new Capabilities(6, 10, 10),
+                                new Capabilities(9, 10, 10),
                                 new HealthReport("p", true, "", false, 0, 0),
                                 "",
                                 Introduction.NONE));
         assertEquals(
-                new Capabilities(6, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
+                new Capabilities(9, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
     }
 
     @Test
-    void anIntroductionCarriesThemAndOneOfTheFirstReleaseNone() {
+    void aHandshakeCarriesThem() {
         Handshake told = new Handshake("n1", "test", "", "", List.of(), 3);
         assertEquals(Capabilities.UNREPORTED, told.capabilities());
         Handshake whole =
