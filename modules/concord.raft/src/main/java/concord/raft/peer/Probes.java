@@ -10,8 +10,10 @@ import java.util.concurrent.locks.ReentrantLock;
 /// A probe waits behind the data that was sent before it, and the buffers on the way hide whether
 /// that moves. So every frame from the other member counts as a sign of life, and a member that
 /// receives a large frame sends [receipts][IncomingCalls#receivedPart]. The data also extends the
-/// limit: by its whole transfer time for 0.4.0, which sends no receipts, and otherwise by the few
-/// seconds that a slow link pauses after a lost packet.
+/// limit, by the few seconds that a slow link pauses after a lost packet.
+///
+/// Fallback for 0.4.0: such a member sends no receipts, so the data extends the limit by its whole
+/// transfer time until a receipt has arrived.
 ///
 /// It counts [ticks][#tick] and not time, so a pause of this process is no silence of the other.
 final class Probes {

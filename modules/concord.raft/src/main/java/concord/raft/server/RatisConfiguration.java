@@ -32,7 +32,7 @@ public final class RatisConfiguration {
     /// Chunks are small: two are in flight, and on a slow link heartbeats may queue behind them.
     private static final long SNAPSHOT_CHUNK_BYTES = 1L << 20;
 
-    /// The chunks of 0.4.0.
+    /// Fallback for 0.4.0: such a leader sends chunks of this size.
     private static final long ACCEPTED_CHUNK_BYTES = 4L << 20;
 
     /// The size of a log segment. Its entries stay in memory until the next segment starts.

@@ -9,11 +9,13 @@ import java.util.List;
 /// The image of a release: made from the repository's own history the first time that it is asked
 /// for, and kept below `target`.
 enum ReleasedImage {
-    V0_3_0("d96bb46f");
+    LAST("0.4.0", "17de5230");
 
+    final String version;
     private final String commit;
 
-    ReleasedImage(String commit) {
+    ReleasedImage(String version, String commit) {
+        this.version = version;
         this.commit = commit;
     }
 
@@ -28,7 +30,7 @@ enum ReleasedImage {
         if (!Files.exists(whole)) {
             Files.createDirectories(source);
             run(Image.ROOT, "git archive " + commit + " | tar -x -C '" + source + "'");
-            run(source, "sed -i '/image.Training/d; s/zip-9/zip-0/' jlink/src/main/sh/make-image");
+            run(source, "sed -i '/Training/d; s/zip-9/zip-0/' jlink/src/main/sh/*-image");
             run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
             Files.createFile(whole);
         }

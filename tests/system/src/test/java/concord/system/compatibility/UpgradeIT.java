@@ -64,7 +64,7 @@ class UpgradeIT {
 
     @BeforeEach
     void buildTheLastRelease() throws Exception {
-        old = ReleasedImage.V0_3_0.concord();
+        old = ReleasedImage.LAST.concord();
     }
 
     @Test
@@ -72,7 +72,6 @@ class UpgradeIT {
         try (MixedCluster cluster = new MixedCluster(directory, certificates());
                 Callers callers = form(cluster)) {
             upgradeAll(cluster, callers);
-            awaitDirectoryIds(cluster);
             downgradeLeader(cluster, callers);
             restart(cluster, "n1", Image.CONCORD);
             progress(callers);
@@ -240,10 +239,9 @@ class UpgradeIT {
             for (String id : List.of("n1", "n3", "n2")) {
                 restart(cluster, id, Image.CONCORD);
             }
-            awaitDirectoryIds(cluster);
             transfer(cluster, "n2");
-            long recorded = applied(cluster, "n2");
-            Await.until("n3 to know the ids", () -> applied(cluster, "n3") >= recorded);
+            long last = applied(cluster, "n2");
+            Await.until("n3 to catch up", () -> applied(cluster, "n3") >= last);
 
             cluster.kill("n3");
             try (Client client = cluster.connect("n2")) {
@@ -372,15 +370,6 @@ class UpgradeIT {
             IO.println("not settled yet: " + e);
             return false;
         }
-    }
-
-    private static void awaitDirectoryIds(MixedCluster cluster) {
-        Await.until(
-                "the leader to record the directory ids",
-                () ->
-                        cluster.running().stream()
-                                .map(cluster::log)
-                                .anyMatch(log -> log.contains("Recorded the directory ids")));
     }
 
     private static void assertExitsAsRemoved(MixedCluster cluster, String id) {
