@@ -4,6 +4,7 @@ import concord.core.ClusterSettings;
 import concord.raft.message.ClusterProposal;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Peer;
+import concord.raft.wire.OldRelease;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -273,10 +274,13 @@ public record Formation(Peer self, String name, int expected, boolean isStatic, 
     }
 
     /// Why addresses do not answer. It is normal that a fixed member has not started yet, so there
-    /// only failures count that point to the secret: a cluster that does not use it may be there.
+    /// only failures count that point to the secret or to an old release: a cluster may be there.
     private List<String> suspicious(ProbeResults others) {
         return others.silent().stream()
-                .filter(it -> autopilot || it.contains(ClusterSettings.SECRET.name()))
+                .filter(it ->
+                        autopilot
+                                || it.contains(ClusterSettings.SECRET.name())
+                                || OldRelease.isCauseOf(it))
                 .toList();
     }
 

@@ -4,9 +4,9 @@ import concord.raft.wire.Frame;
 import concord.raft.wire.FrameLink;
 import concord.raft.wire.FrameReader;
 import concord.raft.wire.Greeting;
+import concord.raft.wire.OldRelease;
 import concord.raft.wire.Pipe;
 import concord.raft.wire.Sockets;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -101,36 +101,14 @@ final class Dial implements FrameLink, Greeting.Outcome {
     }
 
     @Override
-    public Pipe.Reader speaksFrames(Pipe greeted) {
-        use(FrameLink.over(greeted));
+    public Pipe.Reader greeted(Pipe open) {
+        use(FrameLink.over(open));
         return new FrameReader(links.sockets.messageMaxBytes(), receiver);
-    }
-
-    /// That member has refused the greeting, so gRPC needs a connection of its own.
-    @Override
-    public Pipe.Reader speaksGrpc(Pipe refused) {
-        refused.close("");
-        links.loop()
-                .helpers()
-                .execute(() -> {
-                    try {
-                        use(links.bridge().dial(to.host(), to.port(), sockets.tls(), receiver));
-                    } catch (RuntimeException e) {
-                        links.loop().execute(() -> failed(PeerService.reason(e)));
-                    }
-                });
-        return new Pipe.Reader() {
-            @Override
-            public void read(ByteBuffer ignored) {}
-
-            @Override
-            public void closed(String why) {}
-        };
     }
 
     @Override
     public void failed(String why) {
-        if (!isClosed && sockets.tls() == null && links.hasTls()) {
+        if (!isClosed && sockets.tls() == null && links.hasTls() && !OldRelease.isCauseOf(why)) {
             sockets = links.sockets;
             call();
         } else {

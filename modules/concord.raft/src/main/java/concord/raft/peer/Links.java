@@ -1,7 +1,6 @@
 package concord.raft.peer;
 
 import concord.core.spi.TraceContext;
-import concord.raft.legacy.GrpcBridge;
 import concord.raft.tls.PeerTls;
 import concord.raft.wire.NetworkLoop;
 import concord.raft.wire.PeerCall;
@@ -65,7 +64,6 @@ public final class Links implements AutoCloseable {
     private volatile long patienceSeconds = 1;
     private volatile boolean allowsPlaintext;
     private volatile boolean closed;
-    private @Nullable GrpcBridge bridge;
 
     /// @param node this member's name
     /// @param cluster the id of its cluster, empty while it has none
@@ -110,14 +108,6 @@ public final class Links implements AutoCloseable {
     /// Whether a large frame from another member is arriving.
     public boolean isReceiving() {
         return System.nanoTime() - partNanos < SECOND_NANOS;
-    }
-
-    /// For members of 0.3.0.
-    synchronized GrpcBridge bridge() {
-        if (bridge == null) {
-            bridge = new GrpcBridge(sockets);
-        }
-        return bridge;
     }
 
     /// The connection for short messages.
@@ -280,12 +270,5 @@ public final class Links implements AutoCloseable {
     public void close() {
         disconnect();
         loop().close();
-        GrpcBridge used;
-        synchronized (this) {
-            used = bridge;
-        }
-        if (used != null) {
-            used.close();
-        }
     }
 }

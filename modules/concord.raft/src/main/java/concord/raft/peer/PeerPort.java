@@ -46,10 +46,7 @@ public final class PeerPort implements AutoCloseable {
         try {
             listener =
                     new Listener(
-                            links.sockets,
-                            new InetSocketAddress(host, port),
-                            this::readFrames,
-                            pipe -> links.bridge().serve(pipe, this::serve));
+                            links.sockets, new InetSocketAddress(host, port), this::readFrames);
         } catch (IOException | UnresolvedAddressException e) {
             throw cannotListen(host, port, e);
         }

@@ -7,6 +7,8 @@ import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
+import concord.raft.peer.PeerService;
+import concord.raft.wire.OldRelease;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -34,8 +36,8 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
     ///
     /// @param peers the members, at their stored and listed addresses
     /// @param discovered further addresses, which may belong to anything
-    /// @throws ConcordException.ConditionFailed if a member replies, or an unidentified process
-    ///   listens at a peer's address
+    /// @throws ConcordException.ConditionFailed if a member of any release replies, or an
+    ///   unidentified process listens at a peer's address
     void requireNone(Collection<Peer> peers, Collection<Endpoint> discovered) {
         Map<Endpoint, CompletableFuture<Handshake>> calls = new LinkedHashMap<>();
         Stream.concat(peers.stream().map(Peer::address), discovered.stream())
@@ -51,7 +53,12 @@ record SurvivorProbe(Links links, String name, ClusterId cluster) {
                     judge(address, answer, isPeer);
                 }
             } catch (CompletionException e) {
-                if (listens(address)) {
+                if (OldRelease.isCauseOf(PeerService.reason(e))) {
+                    throw new ConcordException.ConditionFailed(
+                            "a process answers at "
+                                    + PeerService.reason(e)
+                                    + ". A majority may still be alive. If too few members remain, stop them all first");
+                } else if (listens(address)) {
                     unidentified(address, expected, e.getCause() == null ? e : e.getCause());
                 }
             }

@@ -17,7 +17,8 @@ import javax.net.ssl.TrustManager;
 public record PeerTls(
         KeyManager keys, TrustManager trust, List<String> protocols, List<String> suites) {
 
-    /// A member of 0.3.0 insists on `h2`.
+    /// A member of 0.3.0 or earlier insists on `h2`. Without it, the handshake would fail before
+    /// either side could learn that an upgrade has skipped a release.
     private static final List<String> APPLICATION_PROTOCOLS = List.of("concord", "h2");
 
     /// The engine of an outgoing connection. The other's certificate must name the host.

@@ -7,20 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /// The first eight bytes of each side, which follow any TLS handshake. They tell a member from
-/// anything else, and from a member of 0.3.0.
+/// anything else.
 public final class Greeting implements Pipe.Reader {
 
     private static final int BYTES = 8;
 
     /// `CONCORD`, and the newest version that the sender speaks. The lower of the two applies.
     private static final long FRAMES = bytes("CONCORD\1");
-
-    private static final long HTTP2_CLIENT = bytes("PRI * HT");
-
-    /// A frame of settings, without its length.
-    private static final long HTTP2_SERVER = 4L << 32;
-
-    private static final long HTTP2_SERVER_MASK = 0xffff_00ff_ffff_ffffL;
 
     /// For the name lookup, the connection, TLS and the greeting together.
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -29,12 +22,9 @@ public final class Greeting implements Pipe.Reader {
     public interface Outcome {
 
         /// Returns the reader of all that follows the greeting.
-        Pipe.Reader speaksFrames(Pipe pipe);
+        Pipe.Reader greeted(Pipe pipe);
 
-        /// Returns the reader of all bytes, the first eight included.
-        Pipe.Reader speaksGrpc(Pipe pipe);
-
-        /// Called if the connection ends before either.
+        /// Called if the connection ends without a greeting.
         void failed(String why);
     }
 
@@ -43,6 +33,7 @@ public final class Greeting implements Pipe.Reader {
     private final boolean isCaller;
     private final Pipe pipe;
     private final Runnable stopTimer;
+    private boolean isRefused;
 
     private Greeting(
             NetworkLoop loop,
@@ -86,32 +77,44 @@ public final class Greeting implements Pipe.Reader {
         if (first.hasRemaining()) {
             return;
         }
-        stopTimer.run();
         long said = first.getLong(0);
-        Pipe.Reader next;
         if (said >>> Byte.SIZE == FRAMES >>> Byte.SIZE) {
+            stopTimer.run();
             if (!isCaller) {
                 pipe.send(own());
             }
-            next = outcome.speaksFrames(pipe);
+            Pipe.Reader next = outcome.greeted(pipe);
             pipe.readWith(next);
-        } else if (isCaller ? (said & HTTP2_SERVER_MASK) == HTTP2_SERVER : said == HTTP2_CLIENT) {
-            next = outcome.speaksGrpc(pipe);
-            pipe.readWith(next);
-            next.read(first.flip());
+            next.read(bytes);
+        } else if (isCaller && OldRelease.answersWith(said)) {
+            throw new IOException(OldRelease.REASON);
+        } else if (!isCaller && OldRelease.callsWith(said)) {
+            refuseOldCaller();
         } else {
             throw new IOException("it is not the Raft port of a member, or only one side has TLS");
         }
-        next.read(bytes);
+    }
+
+    /// Leaves it to the caller or the timer to close the connection, because a reset could discard
+    /// the refusal.
+    private void refuseOldCaller() {
+        if (!isRefused) {
+            isRefused = true;
+            pipe.send(OldRelease.refusal());
+        }
     }
 
     @Override
     public void closed(String why) {
         stopTimer.run();
-        outcome.failed(
-                why.equals(Pipe.CLOSED) || why.contains("reset")
-                        ? why
-                                + " before its greeting; check that both members use TLS, or neither (cluster.secret, raft.tls.*)"
-                        : why);
+        if (isRefused) {
+            outcome.failed(OldRelease.REASON);
+        } else if (why.equals(Pipe.CLOSED) || why.contains("reset")) {
+            outcome.failed(
+                    why
+                            + " before its greeting; check that both members use TLS, or neither (cluster.secret, raft.tls.*)");
+        } else {
+            outcome.failed(why);
+        }
     }
 }

@@ -30,26 +30,20 @@ public final class Listener implements NetworkLoop.Selectable {
     private final Sockets sockets;
     private final ServerSocketChannel port;
     private final Function<Pipe, Pipe.Reader> frames;
-    private final Function<Pipe, Pipe.Reader> grpc;
 
     // Confined to the loop.
     private final List<Pipe> ungreeted = new ArrayList<>();
     private final List<Pipe> greeted = new ArrayList<>();
     private boolean isFailing;
+    private boolean hasWarnedOfOldRelease;
 
     /// Binds the port and begins to accept.
     ///
     /// @param frames gives the reader for a member
-    /// @param grpc gives the reader for a member of 0.3.0
-    public Listener(
-            Sockets sockets,
-            InetSocketAddress address,
-            Function<Pipe, Pipe.Reader> frames,
-            Function<Pipe, Pipe.Reader> grpc)
+    public Listener(Sockets sockets, InetSocketAddress address, Function<Pipe, Pipe.Reader> frames)
             throws IOException {
         this.sockets = sockets;
         this.frames = frames;
-        this.grpc = grpc;
         this.port = ServerSocketChannel.open();
         try {
             port.setOption(StandardSocketOptions.SO_REUSEADDR, true);
@@ -133,25 +127,27 @@ public final class Listener implements NetworkLoop.Selectable {
     private final class Admission implements Greeting.Outcome {
 
         @Override
-        public Pipe.Reader speaksFrames(Pipe pipe) {
-            return frames.apply(admit(pipe));
-        }
-
-        @Override
-        public Pipe.Reader speaksGrpc(Pipe pipe) {
-            return grpc.apply(admit(pipe));
-        }
-
-        private Pipe admit(Pipe pipe) {
+        public Pipe.Reader greeted(Pipe pipe) {
             ungreeted.remove(pipe);
             makeRoom(greeted, MAX_CONNECTIONS);
             greeted.add(pipe);
-            return pipe;
+            return frames.apply(pipe);
         }
 
         @Override
         public void failed(String why) {
-            LOG.log(System.Logger.Level.DEBUG, "A connection to the Raft port failed: {0}", why);
+            if (OldRelease.isCauseOf(why) && !hasWarnedOfOldRelease) {
+                hasWarnedOfOldRelease = true;
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "The Raft port has refused a caller: {0}.",
+                        why);
+            } else {
+                LOG.log(
+                        System.Logger.Level.DEBUG,
+                        "A connection to the Raft port failed: {0}",
+                        why);
+            }
         }
     }
 }

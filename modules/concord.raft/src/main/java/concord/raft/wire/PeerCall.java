@@ -23,6 +23,7 @@ public enum PeerCall {
     STATE_HASH(6, false),
     /// Streams log entries to the leader.
     PROPOSE(7, true),
+    // Number 8 is retired. Up to 0.3.0 it was QUESTIONS, one gRPC stream for many questions.
     /// Like [#READ_INDEX] for a strong read, with the sender's term as its confirmation.
     READ_INDEX_IN_TERM(9, false),
     /// Streams each [Append] to a follower, and its [AppendReply] back.
@@ -44,7 +45,7 @@ public enum PeerCall {
         this.isStream = isStream;
     }
 
-    /// The call with a number; empty for one of a later release.
+    /// The call with a number; empty for a retired one, or one of a later release.
     public static Optional<PeerCall> of(byte number) {
         for (PeerCall call : ALL) {
             if (call.number == number) {

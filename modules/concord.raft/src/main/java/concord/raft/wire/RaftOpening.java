@@ -14,7 +14,7 @@ import org.apache.ratis.util.ProtoUtils;
 /// @param from the caller's name
 /// @param cluster the id of its cluster
 /// @param to the member that it means to call
-/// @param introduction what it knows of both disks (ADR 31); empty from a member of 0.3.0
+/// @param introduction what it knows of both disks (ADR 31)
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record RaftOpening(String from, String cluster, String to, byte[] introduction) {
 
