@@ -9,7 +9,6 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.EdECKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,13 +49,6 @@ record TlsMaterial(
                         chain.getFirst(),
                         files.key().orElseThrow(),
                         it));
-        if (files.mutual() && key.filter(EdECKey.class::isInstance).isPresent()) {
-            // Members of 0.3.0 use BoringSSL, which does not negotiate EdDSA.
-            throw new ConcordException.OpenFailed(
-                    files.key().orElseThrow()
-                            + " is an EdDSA key, which TLS between members does not support;"
-                            + " use an EC or RSA key");
-        }
         return new TlsMaterial(files, chain, key, authorities, trust(files, authorities));
     }
 

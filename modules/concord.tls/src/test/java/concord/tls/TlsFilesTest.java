@@ -89,12 +89,12 @@ class TlsFilesTest {
     }
 
     @Test
-    void ed25519IsRefusedBetweenMembers() throws Exception {
+    void ed25519IsAcceptedBetweenMembers() throws Exception {
         KeyPair keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         byte[] signed = authority.sign(plan("n2", until), keys.getPublic()).getEncoded();
         Files.writeString(certificate, pem("CERTIFICATE", signed));
         Files.writeString(key, pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-        assertRefused("is an EdDSA key", "use an EC or RSA key");
+        assertEquals(keys.getPrivate(), TlsMaterial.read(files()).key().orElseThrow());
     }
 
     @Test

@@ -30,11 +30,9 @@ public final class LogClock {
         }
 
         /// Parses the wire form.
-        ///
-        /// @param assumedTerm for a member of 0.2.0 or earlier, which sends none
-        public static Reading read(byte[] bytes, long assumedTerm) {
+        public static Reading read(byte[] bytes) {
             ByteBuffer in = ByteBuffer.wrap(bytes);
-            return new Reading(in.getLong(), in.hasRemaining() ? in.getLong() : assumedTerm);
+            return new Reading(in.getLong(), in.getLong());
         }
     }
 

@@ -216,8 +216,6 @@ public final class Participant {
             throw refusal("is in another cluster");
         } else if (agreed != null && !agreed.isAddedTo(invite.cluster())) {
             throw refusal("has agreed to form another cluster");
-        } else if (added.joinedAt() == ClusterProposal.UNKNOWN) {
-            throw refusal("cannot join a leader of 0.1.0; upgrade the cluster first");
         }
         enter(Objects.requireNonNullElse(agreed, added));
         joinsOpenCluster = invite.isOpen();

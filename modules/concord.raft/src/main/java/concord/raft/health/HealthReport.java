@@ -19,7 +19,7 @@ public record HealthReport(
         long latencyMillis,
         long committed) {
 
-    /// Assumed for a member of 0.2.0 or earlier, which reports none of this.
+    /// Assumed for a member that has not reported yet.
     public static final HealthReport UNREPORTED = new HealthReport("", false, "", false, 0, -1);
 
     /// Whether it may be given a vote.

@@ -43,7 +43,7 @@ public final class ClockSync {
 
     /// Asks the leader for the log time.
     public CompletableFuture<Void> askClock(Peer leader) {
-        return time(leader, context.raft().term(), context.timeout())
+        return time(leader, context.timeout())
                 .exceptionally(e -> {
                     health.suspect(leader.id());
                     LOG.log(
@@ -74,9 +74,7 @@ public final class ClockSync {
                         : MIN_CLOCK_TIMEOUT;
         CompletableFuture<?>[] answers =
                 context.others().stream()
-                        .map(peer ->
-                                time(peer, context.raft().term() - 1, timeout)
-                                        .thenRun(() -> answered(learned)))
+                        .map(peer -> time(peer, timeout).thenRun(() -> answered(learned)))
                         .toArray(CompletableFuture[]::new);
         var unused =
                 CompletableFuture.allOf(answers)
@@ -91,13 +89,13 @@ public final class ClockSync {
                         null, clock.isCurrent() ? 0 : GRACE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Void> time(Peer peer, long assumedTerm, Duration timeout) {
+    private CompletableFuture<Void> time(Peer peer, Duration timeout) {
         long asked = System.nanoTime();
         return context.links()
                 .ask(peer.address(), PeerCall.CLOCK, new byte[0], timeout)
                 .thenAccept(answer ->
                         clock.heard(
-                                LogClock.Reading.read(answer, assumedTerm),
+                                LogClock.Reading.read(answer),
                                 Duration.ofNanos(System.nanoTime() - asked)));
     }
 }

@@ -215,7 +215,6 @@ public final class MemberHealth {
     private boolean hasAdvanced(String id) {
         Handshake last = handshakes.get(id);
         return last != null
-                && !last.directory().isEmpty()
                 && last.introduction().sender().sighting().index() < context.raft().committedIndex()
                 && context.members().votes()
                 && context.isVoter(id);

@@ -187,9 +187,8 @@ public final class Witness {
     /// a voter, since no commit depends on a learner.
     void met(Handshake member) {
         Lineage its = member.introduction().sender();
-        if (!its.equals(Lineage.NONE)
-                && (context.isVoter(member.node())
-                        || identity.sighting(member.node()).directory().equals(its.directory()))) {
+        if (context.isVoter(member.node())
+                || identity.sighting(member.node()).directory().equals(its.directory())) {
             identity.met(member.node(), its);
         }
     }
@@ -206,16 +205,13 @@ public final class Witness {
     }
 
     /// Whether an answer is from the run of a member that was last met, and so may be counted.
-    ///
-    /// @param run empty from a member of 0.3.0
     public boolean recognises(String member, String run) {
         Sighting known = identity.sighting(member);
         String directory = context.directoryOf(member);
-        return run.isEmpty()
-                || (run.startsWith(directory)
-                        && (known.equals(Sighting.NONE)
-                                || !run.startsWith(known.directory())
-                                || run.equals(name(known))));
+        return run.startsWith(directory)
+                && (known.equals(Sighting.NONE)
+                        || !run.startsWith(known.directory())
+                        || run.equals(name(known)));
     }
 
     private static String name(Sighting run) {

@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 /// @param membersAt the log index of that configuration, or [#NOWHERE] until it is known to be
 ///   committed: a member that it omits may still be needed to commit it
 /// @param capabilities its capabilities
-/// @param version its Concord version; members of 0.1.0-SNAPSHOT report none
-/// @param time its wall-clock time; members of 0.1.0-SNAPSHOT report none
+/// @param version its Concord version
+/// @param time its wall-clock time
 /// @param autopilot whether it has `cluster.autopilot`
 /// @param zone its `cluster.zone`, or empty
 /// @param problem why it has no leader; empty if it has one
@@ -107,7 +107,7 @@ public record Handshake(
                 introduction);
     }
 
-    /// The id of its data directory; empty from a member of 0.3.0.
+    /// The id of its data directory.
     public String directory() {
         return introduction.sender().directory();
     }

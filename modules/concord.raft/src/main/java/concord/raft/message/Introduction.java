@@ -20,7 +20,7 @@ public record Introduction(
         long term,
         long acknowledged) {
 
-    /// Assumed for a member of 0.3.0, which sends none.
+    /// That of a caller that only asks for a handshake, and says nothing about itself.
     public static final Introduction NONE =
             new Introduction(Lineage.NONE, "", "", Sighting.NONE, 0, -1);
 

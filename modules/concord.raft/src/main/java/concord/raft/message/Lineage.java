@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param runs the latest of them, the current one first
 public record Lineage(String directory, long number, List<Run> runs) {
 
-    /// Assumed for a member of 0.3.0, which shows none.
+    /// That of an unknown directory.
     public static final Lineage NONE = of("");
 
     private static final int KEPT_RUNS = 32;

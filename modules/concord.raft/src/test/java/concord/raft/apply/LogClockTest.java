@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /// Log time follows elapsed time, regardless of wall clocks.
@@ -119,11 +118,9 @@ class LogClockTest {
     }
 
     @Test
-    void aReadingIsUnderstoodWithAndWithoutItsTerm() {
+    void aReadingEqualsItsDecodedForm() {
         var reading = new LogClock.Reading(60_000, 7);
-        assertEquals(reading, LogClock.Reading.read(reading.encoded(), 1));
-        assertEquals(
-                reading, LogClock.Reading.read(Arrays.copyOf(reading.encoded(), Long.BYTES), 7));
+        assertEquals(reading, LogClock.Reading.read(reading.encoded()));
     }
 
     @Test

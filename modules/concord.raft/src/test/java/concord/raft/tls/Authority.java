@@ -70,7 +70,9 @@ public final class Authority {
     private static KeyPair keys(String algorithm) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-            generator.initialize(algorithm.equals("EC") ? 256 : 2048);
+            if (!algorithm.equals("Ed25519")) {
+                generator.initialize(algorithm.equals("EC") ? 256 : 2048);
+            }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new AssertionError(e);

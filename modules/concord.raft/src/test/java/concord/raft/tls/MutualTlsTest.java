@@ -56,7 +56,7 @@ class MutualTlsTest {
     @TempDir Path directory;
 
     @ParameterizedTest
-    @CsvSource({"EC", "RSA"})
+    @CsvSource({"EC", "RSA", "Ed25519"})
     void membersMeetWhateverTheirKeys(String algorithm) throws IOException {
         Instant until = Instant.now().plusSeconds(3600);
         KeyedCertificate signed = OURS.sign("n3", algorithm, until);
