@@ -15,10 +15,8 @@
   <description>Engine that orders proposals through a durable, replicated Raft log</description>
 
   <properties>
-    <!-- gRPC's classes carry annotations of Error Prone, which are not there and are not needed. -->
-    <compiler.lint>all,-classfile</compiler.lint>
     <tests.parallel>true</tests.parallel>
-    <test.jvm.args>--enable-native-access=org.apache.ratis --sun-misc-unsafe-memory-access=allow --add-reads concord.raft=java.logging --add-opens org.apache.ratis/org.apache.ratis.server.raftlog.segmented=concord.raft --add-opens org.apache.ratis/org.apache.ratis.server.impl=concord.raft</test.jvm.args>
+    <test.jvm.args>--sun-misc-unsafe-memory-access=allow --add-reads concord.raft=java.logging --add-opens org.apache.ratis/org.apache.ratis.server.raftlog.segmented=concord.raft --add-opens org.apache.ratis/org.apache.ratis.server.impl=concord.raft</test.jvm.args>
   </properties>
 
   <dependencies>

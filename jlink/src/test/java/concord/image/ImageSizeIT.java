@@ -26,6 +26,12 @@ class ImageSizeIT {
         assertAtMost(130_000_000, Image.PATH);
     }
 
+    /// An embedding application gets this jar untrimmed.
+    @Test
+    void theJarOfRatisTakesAtMost8Megabytes() throws IOException {
+        assertAtMost(8_000_000, Image.ROOT.resolve("jlink/target/modules/thirdparty-ratis.jar"));
+    }
+
     @Test
     @Tag("long")
     void theSmallImageTakesAtMost65MegabytesAndServesWithoutComplaint() throws IOException {

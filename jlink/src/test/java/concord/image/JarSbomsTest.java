@@ -22,7 +22,7 @@ class JarSbomsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "thirdparty-ratis, ratis-server netty-codec-http2",
+        "thirdparty-ratis, ratis-server protobuf-java",
         "thirdparty-openfeature, sdk",
         "thirdparty-opentelemetry-relocated, opentelemetry-api",
         "concord-client-all, guava grpc-api protobuf-java netty-codec-http2"

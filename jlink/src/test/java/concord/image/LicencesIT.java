@@ -68,7 +68,12 @@ class LicencesIT {
     void theSbomNamesUnpackedRelocatedAndShadedLibraries() throws IOException {
         List<String> names = sbom().findValuesAsText("name");
         for (String name :
-                List.of("picocli", "ratis-server", "preact", "opentelemetry-api", "gson")) {
+                List.of(
+                        "picocli",
+                        "ratis-server",
+                        "preact",
+                        "opentelemetry-api",
+                        "fastdoubleparser")) {
             assertTrue(names.contains(name), name);
         }
         assertFalse(names.contains("jspecify"), "a dependency that is not linked");

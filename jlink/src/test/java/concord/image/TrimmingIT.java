@@ -36,7 +36,6 @@ class TrimmingIT {
 
     @TempDir Path directory;
 
-    /// Ratis sends exceptions serialized, also to members of an older release.
     @Test
     @Tag("long")
     void allClassesVerifyAndExceptionsKeepTheirSerialVersion() throws IOException {

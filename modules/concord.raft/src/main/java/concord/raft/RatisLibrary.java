@@ -29,8 +29,6 @@ final class RatisLibrary {
                     "LoggerHooks",
                     "client/RaftClient",
                     "LoggerHooks",
-                    "grpc/GrpcUtil",
-                    "LoggerHooks",
                     "thirdparty/com/google/protobuf/UnsafeUtil",
                     "UnsafeHooks");
 
@@ -43,7 +41,6 @@ final class RatisLibrary {
             if (!ratis.isNamed()) { // modules cannot share a package
                 requireEdited(ratis.getClassLoader());
             }
-
         } catch (IOException e) {
             throw new ConcordException.OpenFailed("cannot inspect the Ratis library: " + e, e);
         }

@@ -11,8 +11,6 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,11 +81,11 @@ class QuietTest {
         public static void main(String[] arguments) {
             var log = FileUtils.LOG;
             log.info("routine");
-            log.warn("{}: received INCONSISTENCY reply", "n1");
+            log.warn("{}: Failed to recognize the leader", "n1");
             log.warn(
                     "Failed requestVote",
                     new IllegalStateException("log is expected to be opened but it is CLOSED"));
-            log.warn("Failed appendEntries: {}", "StatusRuntimeException: UNAVAILABLE");
+            log.warn("Failed appendEntries: {}", "connection refused");
             log.error("{}: Failed requestVote", "n1", new IOException("No space left"));
         }
     }
@@ -98,7 +96,7 @@ class QuietTest {
         List<String> lines = run(hasBackend ? ChildJvm.classes() : withoutBackend(), Trouble.class);
         assertEquals(
                 List.of(
-                        "WARNING: Failed appendEntries: StatusRuntimeException: UNAVAILABLE",
+                        "WARNING: Failed appendEntries: connection refused",
                         "SEVERE: n1: Failed requestVote",
                         "java.io.IOException: No space left"),
                 lines.stream()
@@ -167,44 +165,8 @@ class QuietTest {
             assertTrue(stop.contains("INFO: Member n3 is closed."), all);
             assertFalse(stop.contains("WARNING") || stop.contains("SEVERE"), stop);
             assertFalse(all.contains("sun.misc.Unsafe") || all.contains("restricted method"), all);
-            assertFalse(all.contains("SLF4J") || all.contains("ratis.thirdparty.io.grpc"), all);
+            assertFalse(all.contains("SLF4J"), all);
         }
-    }
-
-    /// Two members with TLS, and a probe of a port.
-    static final class Pair {
-        public static void main(String[] arguments) throws IOException {
-            try (TestCluster cluster =
-                    TestCluster.of(2)
-                            .set("raft.tls.self-signed", "true")
-                            .start(Path.of(arguments[0]))) {
-                cluster.member("n1").store().put("key", Value.raw(new byte[2 << 20]));
-                int port = cluster.member("n1").settings().get(ClusterSettings.PORT);
-                try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), port)) {
-                    probe.getOutputStream().write('G');
-                    System.out.println("probed: " + probe.getInputStream().read());
-                }
-            }
-        }
-    }
-
-    @Test
-    void aClusterOfThisReleaseLoadsNothingOfGrpc() throws Exception {
-        String printed =
-                ChildJvm.run(
-                        List.of(
-                                "-verbose:class",
-                                "-cp",
-                                ChildJvm.path(ChildJvm.classes()),
-                                Pair.class.getName(),
-                                "" + directory));
-        assertTrue(printed.contains("probed: -1") && printed.contains("wire.TlsLayer source"));
-        assertEquals(
-                List.of(),
-                printed.lines()
-                        .filter(it ->
-                                it.matches(".*\\] \\S*(netty|grpc|raft\\.legacy)\\S* source.*"))
-                        .toList());
     }
 
     private static List<String> withoutBackend() {

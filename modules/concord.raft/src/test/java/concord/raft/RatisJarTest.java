@@ -25,38 +25,31 @@ class RatisJarTest {
             Path.of(System.getProperty("project.root"), "modules/third-party/ratis/target/classes");
 
     @Test
-    void noClassThatAMemberCanLoadRefersToThem() throws IOException {
+    void onlyCodeThatAMemberNeverRunsRefersToThem() throws IOException {
         Deque<Path> unread = new ArrayDeque<>();
         for (Path root :
-                List.of(
-                        Path.of("target/classes"),
-                        BUILT.resolve("org/apache/ratis/grpc"),
-                        BUILT.resolve("org/apache/ratis/server"),
-                        BUILT.resolve("org/apache/ratis/thirdparty/io/grpc/netty"))) {
+                List.of(Path.of("target/classes"), BUILT.resolve("org/apache/ratis/server"))) {
             try (Stream<Path> files = Files.walk(root)) {
                 files.filter(it -> it.toString().endsWith(".class")).forEach(unread::add);
             }
         }
         Set<String> seen = new HashSet<>();
-        Set<String> missing = new TreeSet<>();
+        Set<String> incomplete = new TreeSet<>();
         while (!unread.isEmpty()) {
-            for (String name :
-                    BUNDLED.matcher(Files.readString(unread.pop(), ISO_8859_1))
-                            .results()
-                            .map(MatchResult::group)
-                            .filter(seen::add)
-                            .toList()) {
-                Path file = BUILT.resolve(name + ".class");
-                if (Files.exists(file)) {
+            Path user = unread.pop();
+            for (MatchResult name :
+                    BUNDLED.matcher(Files.readString(user, ISO_8859_1)).results().toList()) {
+                Path file = BUILT.resolve(name.group() + ".class");
+                if (!Files.isDirectory(file.resolveSibling("."))) {
+                    incomplete.add(user.getFileName().toString().replace(".class", ""));
+                } else if (seen.add(name.group()) && Files.exists(file)) {
                     unread.add(file);
-                } else {
-                    missing.add(name.substring(0, name.lastIndexOf('/')));
                 }
             }
         }
-        missing.removeIf(
-                it -> Files.isDirectory(BUILT.resolve(it))); // a text that is no class name
-        // Ratis itself ships without this one.
-        assertEquals(Set.of("org/apache/ratis/thirdparty/io/netty/handler/proxy"), missing);
+        // These name Netty only for Ratis' data streams and TLS, and a member uses neither.
+        incomplete.removeIf(it -> it.matches(".*DataStream.*|ClientProtoUtils|TlsConf.*"));
+        // The build has replaced the worker's call of Netty, and only the name is left.
+        assertEquals(Set.of("SegmentedRaftLogWorker"), incomplete);
     }
 }

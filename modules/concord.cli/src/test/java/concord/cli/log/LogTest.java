@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class LogTest {
 
-    private static final String RATIS = "org.apache.ratis.grpc.server.GrpcLogAppender";
-    private static final String GRPC = "org.apache.ratis.thirdparty.io.grpc.Context";
+    private static final String RATIS = "org.apache.ratis.server.impl.LeaderElection";
+    private static final String PROTOBUF =
+            "org.apache.ratis.thirdparty.com.google.protobuf.UnsafeUtil";
 
     @AfterEach
     void restoreLogging() throws IOException {
@@ -28,7 +29,7 @@ class LogTest {
     void theRoutineLinesOfRatisAppearOnlyAtDebugLevel() {
         assertFalse(isLogged(LogLevel.INFO, RATIS, Level.FINE));
         assertTrue(isLogged(LogLevel.DEBUG, RATIS, Level.FINE));
-        assertFalse(isLogged(LogLevel.DEBUG, GRPC, Level.FINE));
+        assertFalse(isLogged(LogLevel.DEBUG, PROTOBUF, Level.FINE));
     }
 
     @Test

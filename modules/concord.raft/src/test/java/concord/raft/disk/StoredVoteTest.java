@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import concord.core.ConcordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -59,6 +61,10 @@ class StoredVoteTest {
 
     @Test
     void theChecksumKeepsItsFormat() throws IOException {
+        assertLinesMatch(
+                List.of("#", "#.+", "crc32c=87caf310", "term=5", "votedFor=n1"),
+                Files.readAllLines(file));
+
         Files.writeString(file, "crc32c=87caf310\nterm=5\nvotedFor=n1\n");
         assertEquals(VOTE, believed());
 

@@ -2,8 +2,8 @@ package concord.raft.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.raft.net.DirectTransport;
 import concord.testkit.Await;
-import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,11 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -26,16 +22,10 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,22 +79,16 @@ class RatisOwnReadTest {
     private void start() throws IOException {
         List<RaftPeer> peers = new ArrayList<>();
         // The intended leader comes last, so that it starts when the others are up.
-        for (int port : FreePorts.find(3)) {
-            peers.add(
-                    RaftPeer.newBuilder()
-                            .setId("r" + (peers.size() + 1))
-                            .setAddress("127.0.0.1:" + port)
-                            .build());
+        for (String id : List.of("r1", "r2", DEPOSED)) {
+            peers.add(RaftPeer.newBuilder().setId(id).build());
         }
         RaftGroup group = RaftGroup.valueOf(groupId, peers);
         for (RaftPeer peer : peers) {
             servers.add(
-                    RaftServer.newBuilder()
+                    DirectTransport.server(properties(peer), this::reach)
                             .setServerId(peer.getId())
                             .setGroup(group)
                             .setStateMachine(new Register())
-                            .setProperties(properties(peer))
-                            .setParameters(parameters(peer))
                             .build());
         }
         for (RaftServer server : servers) {
@@ -113,11 +97,7 @@ class RatisOwnReadTest {
     }
 
     private RaftProperties properties(RaftPeer peer) {
-        String address = peer.getAddress();
         RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
-        GrpcConfigKeys.Server.setPort(
-                properties, Integer.parseInt(address.substring(address.indexOf(':') + 1)));
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(directory.resolve(peer.getId().toString()).toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, SILENCE);
@@ -134,43 +114,11 @@ class RatisOwnReadTest {
         return properties;
     }
 
-    private Parameters parameters(RaftPeer peer) {
-        String id = peer.getId().toString();
-        Parameters parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters,
-                (builder, _) -> {
-                    builder.intercept(new Firewall(id));
-                    return builder;
-                });
-        return parameters;
-    }
-
-    /// Drops all requests to the isolated member, and its appends.
-    private final class Firewall implements ServerInterceptor {
-        private final String id;
-
-        Firewall(String id) {
-            this.id = id;
+    private RaftServer reach(String from, String to) throws IOException {
+        if (isIsolated.get() && (from.equals(DEPOSED) || to.equals(DEPOSED))) {
+            throw new IOException(DEPOSED + " is cut off");
         }
-
-        @Override
-        public <I, O> ServerCall.Listener<I> interceptCall(
-                ServerCall<I, O> call, Metadata headers, ServerCallHandler<I, O> next) {
-            return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-                @Override
-                public void onMessage(I message) {
-                    if (!isIsolated.get() || !(id.equals(DEPOSED) || isFromDeposed(message))) {
-                        super.onMessage(message);
-                    }
-                }
-            };
-        }
-    }
-
-    private static boolean isFromDeposed(Object message) {
-        return message instanceof AppendEntriesRequestProto append
-                && append.getServerRequest().getRequestorId().toStringUtf8().equals(DEPOSED);
+        return server(to);
     }
 
     private RaftServer server(String id) {

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Whatever `limits.value-max-bytes` is, everything that goes through Ratis fits into its limits.
 class RatisConfigurationTest {
 
-    /// An upper bound on the framing that Ratis and gRPC add to an entry or snapshot chunk.
+    /// An upper bound on the framing that Ratis and the transport add to an entry or snapshot
+    /// chunk.
     private static final int AROUND = 1 << 20;
 
     private final RaftProperties usual =

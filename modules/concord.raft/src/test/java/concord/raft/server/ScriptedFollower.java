@@ -2,6 +2,7 @@ package concord.raft.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.raft.net.DirectTransport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
@@ -67,17 +67,19 @@ public final class ScriptedFollower implements AutoCloseable {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
         RaftServer started =
-                RaftServer.newBuilder()
+                DirectTransport.server(properties, ScriptedFollower::unreachable)
                         .setServerId(RaftPeerId.valueOf("a"))
                         .setGroup(RaftGroup.valueOf(group))
                         .setStateMachine(new Stateless())
                         .setOption(RaftStorage.StartupOption.RECOVER)
-                        .setProperties(properties)
                         .build();
         started.start();
         return started;
+    }
+
+    private static RaftServer unreachable(String from, String to) throws IOException {
+        throw new IOException(from + " cannot reach " + to);
     }
 
     void restart() throws IOException {

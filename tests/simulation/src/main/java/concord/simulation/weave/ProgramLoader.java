@@ -1,7 +1,7 @@
 package concord.simulation.weave;
 
-/// Loads Concord, Ratis and gRPC from their jars, and rewrites them by [ProgramRules] on the way.
-/// It also loads the parts of the simulator that use them.
+/// Loads Concord and Ratis from their jars, and rewrites them by [ProgramRules] on the way. It also
+/// loads the parts of the simulator that use them.
 public final class ProgramLoader extends ClassLoader {
 
     private final Weaver weaver = new Weaver(true);
