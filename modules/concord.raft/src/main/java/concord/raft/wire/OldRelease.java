@@ -38,7 +38,7 @@ public final class OldRelease {
         return (firstBytes & 0xffff_00ff_ffff_ffffL) == (long) SETTINGS << Integer.SIZE;
     }
 
-    /// Empty settings, and a GOAWAY frame whose text the caller shows in its log.
+    /// Empty settings, and a GOAWAY frame with the reason as its debug data.
     static ByteBuffer refusal() {
         byte[] text =
                 ("this member cannot run beside 0.3.0 or earlier; " + ADVICE)
