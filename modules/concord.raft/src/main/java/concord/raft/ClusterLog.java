@@ -1,8 +1,8 @@
 package concord.raft;
 
 import concord.raft.bootstrap.Participant;
+import concord.raft.disk.DurableState;
 import concord.raft.disk.LogEnd;
-import concord.raft.disk.Promises;
 import concord.raft.server.RaftMember;
 import java.io.IOException;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class ClusterLog {
     }
 
     /// See [RaftMode#promises].
-    Optional<Promises> promises() throws IOException {
+    Optional<DurableState> promises() throws IOException {
         return Optional.of(
                         parts.logMachine
                                 .progress()

@@ -7,9 +7,9 @@ import concord.core.Quorum;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
 import concord.raft.Lifecycle.Phase;
+import concord.raft.disk.DurableState;
 import concord.raft.disk.LogEnd;
 import concord.raft.disk.LogProgress;
-import concord.raft.disk.Promises;
 import concord.raft.leader.LeadershipTransfer;
 import concord.raft.leader.RaftCluster;
 import concord.raft.members.ClusterContext;
@@ -62,7 +62,7 @@ final class ClusterMode implements RaftMode {
     }
 
     @Override
-    public Optional<Promises> promises() throws IOException {
+    public Optional<DurableState> promises() throws IOException {
         return parts.log.promises();
     }
 
@@ -202,7 +202,7 @@ final class ClusterMode implements RaftMode {
         return parts.status
                 .announcer()
                 .duplicate()
-                .or(() -> parts.witness.refusal(engine.directory))
+                .or(() -> parts.staleCopies.refusal(engine.directory))
                 .or(() ->
                         engine.hasAutopilot
                                 ? raft.failure()
@@ -294,13 +294,13 @@ final class ClusterMode implements RaftMode {
         if (engine.hasAutopilot
                 && life.hasEntered()
                 && engine.settings.get(ClusterSettings.LEAVE_ON_STOP)) {
-            parts.status.requester().leave(this::isDispensable);
+            parts.status.requester().leave(this::mayStopWithoutLeader);
         }
     }
 
     /// Whether this member may stop without waiting for a leader. A voter may not: a majority may
     /// need its disk.
-    private boolean isDispensable() {
+    private boolean mayStopWithoutLeader() {
         return !context.isMember()
                 || (!context.members().votes() && parts.status.lostMajority().isPresent());
     }

@@ -27,7 +27,7 @@ import concord.raft.members.JoinRequester;
 import concord.raft.members.MemberHealth;
 import concord.raft.members.Removal;
 import concord.raft.members.RemovalDetector;
-import concord.raft.members.Witness;
+import concord.raft.members.StaleCopyDetector;
 import concord.raft.message.ClusterId;
 import concord.raft.net.AppendReceiver;
 import concord.raft.net.Followers;
@@ -66,7 +66,7 @@ final class ClusterParts {
     final EngineParts engine;
     final AppendReceiver receiver;
     final Settings settings;
-    final Witness witness;
+    final StaleCopyDetector staleCopies;
 
     final Links links;
     final Discovery discovery;
@@ -130,10 +130,10 @@ final class ClusterParts {
 
         context = new ClusterContext(settings, self, raft, links, addresses);
         log = new ClusterLog(engine, raft, participant);
-        witness =
-                new Witness(
+        staleCopies =
+                new StaleCopyDetector(
                         context, engine.identity, followers, log::end, participant::precedesJoin);
-        health = new MemberHealth(context, followers, witness, engine.common, rounds::wake);
+        health = new MemberHealth(context, followers, staleCopies, engine.common, rounds::wake);
         clock = new ClockSync(context, health, engine.clock);
         var newcomers = new Newcomers(context, engine.common, engine::heldBytes);
         requests = new JoinRequests(context, health, newcomers);
@@ -151,11 +151,18 @@ final class ClusterParts {
                         () -> removal.failure(context.name()));
 
         var announcer =
-                new AddressAnnouncer(context, health, witness, network.addressSetting(), discovery);
+                new AddressAnnouncer(
+                        context, health, staleCopies, network.addressSetting(), discovery);
         var requester = new JoinRequester(context, health, requests::answer, discovery);
         status =
                 new ClusterStatus(
-                        engine, context, health, witness, announcer, requester, new Decisions());
+                        engine,
+                        context,
+                        health,
+                        staleCopies,
+                        announcer,
+                        requester,
+                        new Decisions());
 
         router = new Router(raft::append, engine.committer, links, status, engine.common);
         barrier =
@@ -205,15 +212,15 @@ final class ClusterParts {
     }
 
     private RaftOpening opening(String member) {
-        return witness.opening(member);
+        return staleCopies.opening(member);
     }
 
     private Optional<String> objection(PeerCall call, RaftOpening said) {
-        return witness.check(call, said);
+        return staleCopies.check(call, said);
     }
 
     private void contradicted(long index) {
-        witness.lostByCluster(index);
+        staleCopies.lostByCluster(index);
     }
 
     /// Records that a leader has reported this member as removed, and returns whether Raft should

@@ -67,7 +67,7 @@ final class ClusterStart {
         this.directory = engine.directory;
         this.context = parts.context;
         this.self = context.self();
-        this.inquiry = new StartInquiry(context, parts.witness);
+        this.inquiry = new StartInquiry(context, parts.staleCopies);
         this.waiting = new Waiting(engine.settings.get(ClusterSettings.OPEN_TIMEOUT));
     }
 
@@ -97,7 +97,7 @@ final class ClusterStart {
                         engine.observer::logSynced);
         life.advance(Phase.AWAITING_LEADER);
         context.identify(cluster);
-        shown = inquiry.showRun();
+        shown = inquiry.announceStart();
     }
 
     private void resume(
@@ -118,7 +118,7 @@ final class ClusterStart {
         life.advance(Phase.INQUIRING);
         inquiry.ask(stored, parts.discovery);
         inquiry.checkSoleVoter(stored, newest, end.index());
-        Optional<ConcordException.OpenFailed> refusal = parts.witness.refusal(directory);
+        Optional<ConcordException.OpenFailed> refusal = parts.staleCopies.refusal(directory);
         if (refusal.isPresent()) {
             throw refusal.get();
         }

@@ -9,7 +9,7 @@ import concord.raft.members.AddressAnnouncer;
 import concord.raft.members.ClusterContext;
 import concord.raft.members.JoinRequester;
 import concord.raft.members.MemberHealth;
-import concord.raft.members.Witness;
+import concord.raft.members.StaleCopyDetector;
 import concord.raft.peer.Peer;
 import concord.raft.read.ReadBarrier;
 import java.util.List;
@@ -23,7 +23,7 @@ record ClusterStatus(
         EngineParts parts,
         ClusterContext context,
         MemberHealth health,
-        Witness witness,
+        StaleCopyDetector staleCopies,
         AddressAnnouncer announcer,
         JoinRequester requester,
         Decisions decisions)
@@ -60,13 +60,13 @@ record ClusterStatus(
     }
 
     @Override
-    public List<ReadBarrier.Electorate> electorates() {
-        return context.members().electorates();
+    public List<ReadBarrier.VoterSet> voterSets() {
+        return context.members().voterSets();
     }
 
     @Override
     public boolean recognises(String member, String run) {
-        return witness.recognises(member, run);
+        return staleCopies.recognises(member, run);
     }
 
     @Override

@@ -22,12 +22,12 @@ final class Maintenance implements Executor, AutoCloseable {
     private final EngineParts parts;
     private final HeapGuard heap;
     private final FileKeeper files;
-    private final Metronome maintenance =
-            new Metronome("concord-maintenance", INTERVAL, SECOND, this::maintain);
+    private final PeriodicTask maintenance =
+            new PeriodicTask("concord-maintenance", INTERVAL, SECOND, this::maintain);
 
     /// Has its own thread, because a hanging disk blocks the maintenance.
-    private final Metronome watching =
-            new Metronome("concord-watchdog", Watchdog.INTERVAL, SECOND, this::watchProgress);
+    private final PeriodicTask watching =
+            new PeriodicTask("concord-watchdog", Watchdog.INTERVAL, SECOND, this::watchProgress);
 
     private long dueNanos = System.nanoTime();
 

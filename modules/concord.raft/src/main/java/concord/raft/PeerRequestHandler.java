@@ -93,14 +93,14 @@ final class PeerRequestHandler implements PeerService {
                     engine.check
                             .of(Long.parseLong(text(request.content())))
                             .thenApply(hash -> hash.getBytes(StandardCharsets.US_ASCII));
-            case PROPOSE, APPEND, SNAPSHOT, VOTE, STAND ->
+            case PROPOSE, APPEND, SNAPSHOT, VOTE, TIMEOUT_NOW ->
                     throw new IllegalArgumentException(call + " is a stream");
         };
     }
 
     private Handshake handshake(Request request) {
         if (isOfThisCluster(request)) {
-            parts.witness.judge(request.from(), Introduction.read(request.content()));
+            parts.staleCopies.judge(request.from(), Introduction.read(request.content()));
         }
         Watchdog watchdog = engine.watchdog;
         Optional<String> problem = watchdog.problem().or(engine.disk::probe);
@@ -118,7 +118,7 @@ final class PeerRequestHandler implements PeerService {
                         engine.common.own(),
                         health,
                         parts.status.noLeaderReason().orElse(""),
-                        parts.witness.introduceTo(request.from()));
+                        parts.staleCopies.introduceTo(request.from()));
         return engine.hasAutopilot
                 ? own.withAutopilot(engine.settings.get(ClusterSettings.ZONE))
                 : own;
@@ -155,7 +155,7 @@ final class PeerRequestHandler implements PeerService {
                     new IllegalStateException("this is " + engine.node + ", not " + asked));
         }
         long term = context.raft().term();
-        byte[] run = parts.witness.run().getBytes(StandardCharsets.US_ASCII);
+        byte[] run = parts.staleCopies.run().getBytes(StandardCharsets.US_ASCII);
         return term > 0
                 ? done(ByteBuffer.allocate(Long.BYTES + run.length).putLong(term).put(run).array())
                 : CompletableFuture.failedFuture(
@@ -270,7 +270,7 @@ final class PeerRequestHandler implements PeerService {
 
     /// No call is quick before this member has a cluster: formation holds its lock across an fsync.
     @Override
-    public boolean isQuick(PeerCall question) {
+    public boolean isNonBlocking(PeerCall question) {
         return switch (question) {
             case HELLO -> parts.life.hasEntered() && engine.disk.isChecked();
             case TERM, CLOCK, READ_INDEX, READ_INDEX_IN_TERM -> parts.life.hasEntered();
@@ -298,12 +298,12 @@ final class PeerRequestHandler implements PeerService {
         /// Declines during a membership change: a leader that removes itself holds Ratis' lock
         /// while it closes.
         @Override
-        public boolean receiveQuickly(byte[] message) {
-            boolean isQuick = context.raft().isSettled();
-            if (isQuick) {
+        public boolean tryReceiveInline(byte[] message) {
+            boolean isNonBlocking = context.raft().isSettled();
+            if (isNonBlocking) {
                 receive(message);
             }
-            return isQuick;
+            return isNonBlocking;
         }
 
         @Override

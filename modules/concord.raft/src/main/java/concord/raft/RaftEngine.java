@@ -351,7 +351,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
         files.finish(wasServing);
         // Nothing is applied any more, so the state may be captured from here.
         parts.snapshots.finish(
-                wasServing ? parts.logMachine.lastWhole() : null,
+                wasServing ? parts.logMachine.lastFullyApplied() : null,
                 LAST_SNAPSHOT_LOG_BYTES,
                 LAST_SNAPSHOT_LIMIT);
         parts.check.close();

@@ -5,8 +5,8 @@ import concord.core.Consistency;
 import concord.core.Quorum;
 import concord.core.request.Seat;
 import concord.core.spi.Engine.EngineStatus;
+import concord.raft.disk.DurableState;
 import concord.raft.disk.LogEnd;
-import concord.raft.disk.Promises;
 import concord.raft.disk.SyncedIndex;
 import concord.raft.message.ClusterId;
 import java.io.IOException;
@@ -32,7 +32,7 @@ interface RaftMode extends AutoCloseable {
     Optional<OpenLog> openLog();
 
     /// The term, vote and indexes that the files hold; empty while the member may yet discard them.
-    Optional<Promises> promises() throws IOException;
+    Optional<DurableState> promises() throws IOException;
 
     CompletableFuture<Void> barrier(Consistency level);
 

@@ -14,8 +14,8 @@ import concord.core.spi.Event;
 import concord.raft.Lifecycle.Phase;
 import concord.raft.apply.LogMachine;
 import concord.raft.disk.DataDirectory;
+import concord.raft.disk.DurableState;
 import concord.raft.disk.LogEnd;
-import concord.raft.disk.Promises;
 import concord.raft.disk.Segments;
 import concord.raft.disk.SoloLog;
 import concord.raft.disk.StoredMembership;
@@ -99,8 +99,8 @@ final class SoloMode implements RaftMode {
     }
 
     @Override
-    public Optional<Promises> promises() {
-        return log().map(it -> new Promises(it.term(), true, it.lastIndex(), -1));
+    public Optional<DurableState> promises() {
+        return log().map(it -> new DurableState(it.term(), true, it.lastIndex(), -1));
     }
 
     @Override
@@ -116,7 +116,7 @@ final class SoloMode implements RaftMode {
             machine.open(storage);
             logEnd = end.index();
             long lastInLog = Segments.read(group, this::replay);
-            TermIndex applied = machine.lastWhole();
+            TermIndex applied = machine.lastFullyApplied();
             if (applied != null) { // otherwise the engine has been stopped, with the reason
                 end.requireReached(applied.getIndex());
                 parts.identity.beginRun(end.index());

@@ -96,7 +96,9 @@ class DisturbedThreadsTest {
                     .execute(() -> {
                         Hidden.set(field(appender, "streams"), "parts", failing);
                         Hidden.set(
-                                field(appender, "streams"), "heartbeats", null); // the next heartbeat opens a stream
+                                field(appender, "streams"),
+                                "heartbeats",
+                                null); // the next heartbeat opens a stream
                     });
             thrown.join();
             assertSends(appender);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Role;
 import concord.raft.disk.Identity;
-import concord.raft.members.Witness;
+import concord.raft.members.StaleCopyDetector;
 import concord.raft.net.RaftCalls;
 import concord.raft.net.StandIn;
 import concord.raft.peer.PeerService;
@@ -55,9 +55,10 @@ class RevertedMachineTest {
 
     @Test
     void aFollowerGetsNoVoteAndStops() {
-        var witness = (Witness) field(members.of("n2"), "mode", "parts", "witness");
+        var staleCopies =
+                (StaleCopyDetector) field(members.of("n2"), "mode", "parts", "staleCopies");
         String cluster = division("n2").getGroup().getGroupId().getUuid().toString();
-        var opening = new RaftOpening("n2", cluster, "n3", witness.introduceTo("n3").encoded());
+        var opening = new RaftOpening("n2", cluster, "n3", staleCopies.introduceTo("n3").encoded());
         rememberLater("n3", "n2");
 
         var calls = (RaftCalls) field(members.of("n3"), "mode", "parts", "calls");
@@ -95,9 +96,9 @@ class RevertedMachineTest {
         DirectLog.commit(follower, last + LOST_ENTRIES);
     }
 
-    private void rememberLater(String witness, String reverted) {
+    private void rememberLater(String staleCopies, String reverted) {
         Identity its = identity(reverted);
-        identity(witness).met(reverted, its.lineage().reaching(its.index() + LOST_ENTRIES));
+        identity(staleCopies).met(reverted, its.lineage().reaching(its.index() + LOST_ENTRIES));
     }
 
     private void assertStops(String id) {

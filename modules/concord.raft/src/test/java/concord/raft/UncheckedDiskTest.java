@@ -56,7 +56,8 @@ class UncheckedDiskTest {
 
             assertTrue(problem.contains("limits.disk-reserve"), problem);
             assertFalse(
-                    ((PeerService) Hidden.field(mode, "parts", "service")).isQuick(PeerCall.HELLO));
+                    ((PeerService) Hidden.field(mode, "parts", "service"))
+                            .isNonBlocking(PeerCall.HELLO));
         }
     }
 }

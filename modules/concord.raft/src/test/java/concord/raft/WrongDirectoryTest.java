@@ -253,9 +253,9 @@ class WrongDirectoryTest {
         assertEquals(1, get("n1"));
     }
 
-    private boolean hasSeen(String witness, String member, long index) {
+    private boolean hasSeen(String staleCopies, String member, long index) {
         try {
-            byte[] identity = Files.readAllBytes(data(witness).resolve("identity"));
+            byte[] identity = Files.readAllBytes(data(staleCopies).resolve("identity"));
             return Json.read(identity).at("/sightings/" + member + "/index").asLong() >= index;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -263,14 +263,14 @@ class WrongDirectoryTest {
     }
 
     /// Starts both at once, so that either may be first.
-    private void assertRefusedBeside(String wrong, String witness, String why) {
+    private void assertRefusedBeside(String wrong, String staleCopies, String why) {
         CompletableFuture<Concord> opening = opening(wrong);
-        start(witness);
+        start(staleCopies);
         assertStops(opening, why);
         assertThrows(
                 ConcordException.class,
                 () ->
-                        member(witness)
+                        member(staleCopies)
                                 .store()
                                 .timeout(Duration.ofSeconds(1))
                                 .put("key", Value.of(0)));

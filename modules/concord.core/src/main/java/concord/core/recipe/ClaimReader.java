@@ -113,7 +113,7 @@ final class ClaimReader {
                     ? own.handler().handle(AccessRequest.GetRole.CALLER, own.context())
                     : Optional.empty();
         } catch (ConcordException.Forbidden e) {
-            return Optional.empty(); // a server of 0.4.0
+            return Optional.empty(); // Fallback for 0.4.0: its servers do not tell the grants.
         }
     }
 

@@ -141,7 +141,7 @@ final class QueueEntry implements AutoCloseable {
                 written.revision());
     }
 
-    /// Joins through a client, or while the cluster has members of 0.2.0.
+    /// Joins through a client, or through an engine that reports no format.
     private static QueueEntry join(
             Store store,
             Queue queue,

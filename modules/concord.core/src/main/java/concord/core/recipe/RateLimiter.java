@@ -67,10 +67,10 @@ public final class RateLimiter {
         return CALLS.call(new Subject(store, key + "%" + Duration.ofMillis(perMillis)), this);
     }
 
-    /// Releases up to 0.4.0 have one key for all periods, and share their limit through it. It is
-    /// left alone while it shows another period. A longer one takes it beyond the reach of this
-    /// one. A shorter one of 0.4.0 sets it back, and would forget its count again after each write,
-    /// so a third key remembers that for a period.
+    /// Fallback for 0.4.0: its limiters have one key for all periods, and share their limit through
+    /// it. It is left alone while it shows another period. A longer one takes it beyond the reach
+    /// of this one. A shorter one of 0.4.0 sets it back, and would forget its count again after
+    /// each write, so a third key remembers that for a period.
     ///
     /// @param calls they all have the period of the key
     private static Optional<List<Duration>> admit(

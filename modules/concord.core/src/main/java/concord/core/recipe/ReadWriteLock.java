@@ -45,8 +45,7 @@ public final class ReadWriteLock {
     }
 
     private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration timeout) {
-        return QueueEntry.acquire(
-                        store, prefix, Value.of(Claim.thisProcess()), ttl, queue, timeout)
+        return QueueEntry.acquire(store, prefix, Value.of(Claim.thisProcess()), ttl, queue, timeout)
                 .map(Lock.Held::new);
     }
 }

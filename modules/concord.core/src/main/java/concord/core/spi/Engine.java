@@ -20,11 +20,11 @@ public interface Engine extends AutoCloseable {
     /// If this method throws, nothing was proposed. Later failures are reported through
     /// [Proposal#fail].
     ///
-    /// @param patienceNanos how long to wait for capacity when too many proposals are pending
+    /// @param timeoutNanos how long to wait for capacity when too many proposals are pending
     /// @throws concord.core.ConcordException.Overloaded if that wait times out, or the store is
     ///   full
     /// @throws concord.core.ConcordException.Unavailable if this member cannot accept writes
-    void propose(Proposal proposal, long patienceNanos);
+    void propose(Proposal proposal, long timeoutNanos);
 
     /// Withdraws a proposal whose caller has stopped waiting, unless it has been sent.
     ///

@@ -240,7 +240,7 @@ public final class LogMachine extends BaseStateMachine
 
     /// Records how far the log is committed.
     public void recordCommit() {
-        TermIndex at = lastWhole();
+        TermIndex at = lastFullyApplied();
         if (at != null) {
             progress().ifPresent(it -> it.recordCommit(at));
         }
@@ -391,7 +391,7 @@ public final class LogMachine extends BaseStateMachine
     /// Takes a snapshot of the applied state.
     public void makeSnapshot() {
         synchronized (applyLock) {
-            TermIndex at = lastWhole();
+            TermIndex at = lastFullyApplied();
             // A purge must not take entries that Ratis has yet to read.
             if (at != null && at.getIndex() > Math.max(appliedAlone, snapshots.durableIndex())) {
                 snapshots.make(at);
@@ -400,7 +400,7 @@ public final class LogMachine extends BaseStateMachine
     }
 
     /// The log position of the state; null if an entry may be partially applied.
-    public @Nullable TermIndex lastWhole() {
+    public @Nullable TermIndex lastFullyApplied() {
         if (isPartial) {
             return null;
         }

@@ -99,7 +99,7 @@ public final class Router implements AutoCloseable {
     private boolean expectsReply() {
         return to != null
                 && committer.isWaiting()
-                && !links.bulk(to).isCarrying()
+                && !links.bulk(to).hasDataInTransit()
                 && !links.isReceiving();
     }
 

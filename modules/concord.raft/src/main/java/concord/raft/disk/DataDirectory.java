@@ -229,7 +229,7 @@ public final class DataDirectory implements AutoCloseable, Participant.Disk {
 
     @Override
     public void keepFormation(String text) throws IOException {
-        writeDurably(root.resolve("formation"), SummedLine.of(text));
+        writeDurably(root.resolve("formation"), ChecksummedLine.of(text));
     }
 
     @Override

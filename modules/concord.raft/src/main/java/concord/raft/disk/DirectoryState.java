@@ -37,8 +37,8 @@ public record DirectoryState(
                     root.resolve("formation"),
                     it ->
                             new Formation(
-                                    ClusterProposal.read(SummedLine.readOrPlain(it)),
-                                    !SummedLine.isPlain(it)));
+                                    ClusterProposal.read(ChecksummedLine.readOrPlain(it)),
+                                    !ChecksummedLine.isPlain(it)));
         }
     }
 
@@ -110,11 +110,11 @@ public record DirectoryState(
         return identity.value().map(it -> it.promises().index()).orElse(-1L);
     }
 
-    /// The [Promises] that the `identity` file records for a cluster.
-    Promises promises(ClusterId in) {
+    /// The [DurableState] that the `identity` file records for a cluster.
+    DurableState promises(ClusterId in) {
         return identity.value()
                 .filter(it -> identityProblem().isEmpty() && it.cluster().equals(in.toString()))
                 .map(Identity.Summary::promises)
-                .orElse(Promises.NONE);
+                .orElse(DurableState.NONE);
     }
 }

@@ -48,7 +48,7 @@ public final class FileWatch {
     private final Lister lister;
     private final DataDirectory directory;
     private final Identity identity;
-    private final SegmentFollower follower = new SegmentFollower();
+    private final SegmentTailer follower = new SegmentTailer();
 
     /// The small files that any check has seen, and that must therefore still exist.
     private final Set<Path> seen = new ConcurrentSkipListSet<>();
@@ -83,13 +83,13 @@ public final class FileWatch {
         try {
             finding = findInSmallFiles(group, synced);
             if (finding.isEmpty()) {
-                int lowerings = synced.lowerings();
+                int truncations = synced.truncations();
                 long index = synced.index();
                 Path log = group.resolve(RaftStorageDirectory.CURRENT_DIR_NAME);
                 List<Segment> segments = lister.in(log).all();
-                finding = findInLog(group, segments, index, lowerings);
+                finding = findInLog(group, segments, index, truncations);
                 if (finding.isPresent()
-                        && (lowerings != synced.lowerings()
+                        && (truncations != synced.truncations()
                                 || !segments.equals(lister.in(log).all()))) {
                     return Optional.empty(); // a race with the log's writer proves nothing
                 }
@@ -133,7 +133,7 @@ public final class FileWatch {
     }
 
     private Optional<Finding> findInLog(
-            Path group, List<Segment> segments, long synced, int lowerings) throws IOException {
+            Path group, List<Segment> segments, long synced, int truncations) throws IOException {
         long end =
                 SnapshotFiles.in(group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME))
                         .stream()
@@ -146,7 +146,7 @@ public final class FileWatch {
                         Math.max(
                                 end,
                                 segment.isOpen()
-                                        ? follower.follow(segment, synced, lowerings)
+                                        ? follower.follow(segment, synced, truncations)
                                         : segment.last());
             }
         }

@@ -22,7 +22,7 @@ final class GroupRules {
     private final GroupState group;
     private final String node;
     private final Purpose purpose;
-    private final Promises promised;
+    private final DurableState promised;
     private final LogRules log;
 
     /// The invitation of a member that was added to its cluster.

@@ -20,11 +20,11 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The `identity` file of a data directory, which exposes stale copies (ADR 31). It holds the
-/// directory's id and starts ([Lineage]), the Raft state that it must still have ([Promises]), and
-/// the last known state of each other member ([Sighting]).
+/// directory's id and starts ([Lineage]), the Raft state that it must still have ([DurableState]),
+/// and the last known state of each other member ([Sighting]).
 ///
-/// The file is a [SummedLine], since a wrong sighting would stop a sound member. It may lag behind
-/// memory, and then only understates the progress.
+/// The file is a [ChecksummedLine], since a wrong sighting would stop a sound member. It may lag
+/// behind memory, and then only understates the progress.
 public final class Identity {
 
     static final String FILE = "identity";
@@ -49,7 +49,7 @@ public final class Identity {
 
     private Lineage lineage;
     private String cluster;
-    private Promises promises;
+    private DurableState promises;
     private boolean isUrgent;
 
     /// By name, the most recent last.
@@ -61,7 +61,7 @@ public final class Identity {
         this.directory = lineage.directory();
         this.cluster = json.path("cluster").asText();
         this.promises =
-                new Promises(
+                new DurableState(
                         json.path("term").asLong(),
                         json.path("voted").asBoolean(),
                         lineage.sighting().index(),
@@ -70,7 +70,7 @@ public final class Identity {
     }
 
     /// The part of the file that the [Verdict] needs.
-    record Summary(String directory, String cluster, Promises promises, boolean hasMetOthers) {}
+    record Summary(String directory, String cluster, DurableState promises, boolean hasMetOthers) {}
 
     static SmallFile<Summary> summary(Path root) throws IOException {
         Path path = root.resolve(FILE);
@@ -110,9 +110,9 @@ public final class Identity {
     }
 
     private static Identity parse(Path path, String text) {
-        String json = SummedLine.read(text);
+        String json = ChecksummedLine.read(text);
         Identity identity = new Identity(path, Json.read(json.getBytes(StandardCharsets.UTF_8)));
-        identity.stored = SummedLine.of(json);
+        identity.stored = ChecksummedLine.of(json);
         identity.attempted = identity.stored;
         return identity;
     }
@@ -136,14 +136,14 @@ public final class Identity {
     public synchronized void enter(ClusterId in) {
         if (!cluster.equals(in.toString())) {
             cluster = in.toString();
-            promises = Promises.NONE;
+            promises = DurableState.NONE;
         }
     }
 
     /// Adds to what the member has promised.
-    public synchronized void promise(ClusterId in, Promises more) {
+    public synchronized void promise(ClusterId in, DurableState more) {
         enter(in);
-        Promises before = promises;
+        DurableState before = promises;
         promises = before.and(more);
         isUrgent |= promises.term() != before.term() || promises.hasVoted() != before.hasVoted();
     }
@@ -233,6 +233,6 @@ public final class Identity {
                         .put("configuration", promises.configuration());
         json.set("lineage", lineage().json());
         sightings.forEach((name, it) -> json.withObjectProperty("sightings").set(name, it.json()));
-        return SummedLine.of(Json.text(json));
+        return ChecksummedLine.of(Json.text(json));
     }
 }

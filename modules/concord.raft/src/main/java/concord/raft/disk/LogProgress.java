@@ -113,10 +113,10 @@ public final class LogProgress implements AutoCloseable {
     /// What the files are known to hold.
     ///
     /// @param configuration the index of the newest configuration that was applied
-    public Promises promises(long configuration) throws IOException {
+    public DurableState promises(long configuration) throws IOException {
         RaftStorageMetadata vote = log().loadMetadata();
         long index = Math.min(log().getLastCommittedIndex(), synced.index());
-        return new Promises(
+        return new DurableState(
                 vote.getTerm(), !vote.getVotedFor().toString().isEmpty(), index, configuration);
     }
 

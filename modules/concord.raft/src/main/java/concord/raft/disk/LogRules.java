@@ -30,11 +30,11 @@ final class LogRules {
         this.directory = Segments.directoryOf(group.path());
         this.start = group.start().getIndex();
         this.needed = needed;
-        this.log = group.log().stream().filter(it -> !isOvertaken(it)).toList();
+        this.log = group.log().stream().filter(it -> !isCovered(it)).toList();
     }
 
-    /// See [Segments#deleteOvertaken], which waits until the snapshot has proved to be intact.
-    private boolean isOvertaken(Scanned segment) {
+    /// See [Segments#deleteCovered], which waits until the snapshot has proved to be intact.
+    private boolean isCovered(Scanned segment) {
         return segment.name().isOpen()
                 && !segment.name().isCopy()
                 && segment.isSound()

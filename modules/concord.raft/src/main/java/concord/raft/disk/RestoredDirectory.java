@@ -173,12 +173,13 @@ public final class RestoredDirectory {
     static SmallFile<JsonNode> noteFile(Path root) throws IOException {
         return SmallFile.readText(
                 root.resolve(NOTE),
-                it -> Json.read(SummedLine.readOrPlain(it).getBytes(StandardCharsets.UTF_8)));
+                it -> Json.read(ChecksummedLine.readOrPlain(it).getBytes(StandardCharsets.UTF_8)));
     }
 
     /// Replaces the [#note] durably.
     public static void keepNote(DataDirectory directory, JsonNode note) throws IOException {
-        DataDirectory.writeDurably(directory.root().resolve(NOTE), SummedLine.of(note.toString()));
+        DataDirectory.writeDurably(
+                directory.root().resolve(NOTE), ChecksummedLine.of(note.toString()));
     }
 
     /// Moves the group to where Ratis finds it. After a crash, [#awaitsId] tells whether to repeat

@@ -118,7 +118,7 @@ public record Segments(Path directory, List<Segment> all) {
 
     /// Deletes an open segment that ends before a loaded snapshot, as a crash leaves it just after
     /// the snapshot was received. Ratis would vote by its last entry, and could append no other.
-    Segments deleteOvertaken(long snapshotIndex) throws IOException {
+    Segments deleteCovered(long snapshotIndex) throws IOException {
         for (Segment segment : all) {
             if (segment.isOpen()
                     && segment.first <= snapshotIndex

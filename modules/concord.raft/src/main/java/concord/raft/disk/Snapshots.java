@@ -147,7 +147,7 @@ public final class Snapshots {
 
     /// Purges the log before Ratis opens it and needs space for a new segment.
     public void purgeLog() throws IOException {
-        Segments segments = Segments.in(log).deleteOvertaken(durableIndex);
+        Segments segments = Segments.in(log).deleteCovered(durableIndex);
         long covered = segments.purgeIndex(durableIndex, keepBytes());
         assert covered <= durableIndex
                 : "only a durable snapshot lets the log be purged (Raft paper, §7)";

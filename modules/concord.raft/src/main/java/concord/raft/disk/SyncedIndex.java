@@ -72,7 +72,7 @@ public final class SyncedIndex implements AutoCloseable {
     private @Nullable FileLock lock;
     private final boolean hasBatches;
     private volatile long index;
-    private final AtomicInteger lowerings = new AtomicInteger();
+    private final AtomicInteger truncations = new AtomicInteger();
 
     /// Opens the file, and keeps its index.
     ///
@@ -204,8 +204,8 @@ public final class SyncedIndex implements AutoCloseable {
     }
 
     /// The number of calls of [#lower], by which a reader notices a truncation.
-    int lowerings() {
-        return lowerings.get();
+    int truncations() {
+        return truncations.get();
     }
 
     /// Records that an entry is synced, or is part of a durable snapshot.
@@ -219,7 +219,7 @@ public final class SyncedIndex implements AutoCloseable {
     /// Durably lowers the index to this entry, before a truncation.
     synchronized void lower(long kept) throws IOException {
         index = Math.min(index, kept);
-        lowerings.incrementAndGet();
+        truncations.incrementAndGet();
         write(index);
         sync.force(true);
     }

@@ -53,7 +53,7 @@ public final class MembershipController implements AutoCloseable {
     private final Newcomers newcomers;
     private final LeadershipTransfer leadership;
     private final Planner planner;
-    private final Supplier<ClusterObserver> observers;
+    private final Supplier<ObservationBuilder> observers;
 
     /// Hands commands to the controller's thread. An empty element only wakes it.
     private final SynchronousQueue<Optional<Submitted>> commands = new SynchronousQueue<>(true);
@@ -75,7 +75,7 @@ public final class MembershipController implements AutoCloseable {
                 new Planner(
                         settings.get(ClusterSettings.AUTOPILOT),
                         settings.get(ClusterSettings.VOTERS));
-        this.observers = () -> new ClusterObserver(settings, context, health, requests);
+        this.observers = () -> new ObservationBuilder(settings, context, health, requests);
     }
 
     /// Wakes the controller's thread, or starts it if this member has become the leader. Called
@@ -129,7 +129,7 @@ public final class MembershipController implements AutoCloseable {
     }
 
     private void lead(long term) {
-        ClusterObserver observer = observers.get();
+        ObservationBuilder observer = observers.get();
         try {
             while (term().orElse(0) == term) {
                 context.raft().settled().ifPresent(it -> reconcile(it, observer));
@@ -147,7 +147,7 @@ public final class MembershipController implements AutoCloseable {
     }
 
     /// Takes one of the due steps at random, so that one which keeps failing holds up no other.
-    private void reconcile(RaftConfiguration settled, ClusterObserver observer) {
+    private void reconcile(RaftConfiguration settled, ObservationBuilder observer) {
         List<Planner.Step> due = planner.plan(observer.observe(settled));
         try {
             if (!due.isEmpty()) {
@@ -161,7 +161,8 @@ public final class MembershipController implements AutoCloseable {
         }
     }
 
-    private Reply carryOut(Function<Observation, Planner.Step> command, ClusterObserver observer) {
+    private Reply carryOut(
+            Function<Observation, Planner.Step> command, ObservationBuilder observer) {
         Timing.await(SETTLE_LIMIT, () -> term().isEmpty() || context.raft().settled().isPresent());
         if (term().isEmpty()) {
             return new Reply.NotLeader();

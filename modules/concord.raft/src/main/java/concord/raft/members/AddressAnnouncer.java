@@ -56,7 +56,7 @@ public final class AddressAnnouncer {
     private final Peer self;
     private final String setting;
     private final MemberHealth health;
-    private final Witness witness;
+    private final StaleCopyDetector staleCopies;
     private final Discovery discovery;
     private final BackgroundTask announcing = new BackgroundTask();
     private volatile Result result = Result.FINE;
@@ -78,10 +78,10 @@ public final class AddressAnnouncer {
     public AddressAnnouncer(
             ClusterContext context,
             MemberHealth health,
-            Witness witness,
+            StaleCopyDetector staleCopies,
             String setting,
             Discovery discovery) {
-        this.witness = witness;
+        this.staleCopies = staleCopies;
         this.context = context;
         this.health = health;
         this.self = context.self();
@@ -271,7 +271,7 @@ public final class AddressAnnouncer {
             return reply(
                     self.id() + " reaches member " + there.node() + " there", Optional.empty());
         }
-        witness.judge(there);
+        staleCopies.judge(there);
         if (!context.members().names().contains(moved.id()) || !context.isFrom(moved.id(), there)) {
             // It has been removed, or has joined in entries that have not arrived here.
             nonVoter = Optional.of(moved.address());
@@ -283,7 +283,7 @@ public final class AddressAnnouncer {
             if (!context.isVoter(moved.id())) {
                 nonVoter = Optional.of(moved.address());
             }
-            witness.remember(there);
+            staleCopies.remember(there);
         }
         return reply(
                 duplicateAt.map(at -> moved.id() + " is already running at " + at).orElse(""),

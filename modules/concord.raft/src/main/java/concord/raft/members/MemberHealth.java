@@ -65,7 +65,7 @@ public final class MemberHealth {
 
     private final ClusterContext context;
     private final Followers followers;
-    private final Witness witness;
+    private final StaleCopyDetector staleCopies;
     private final CommonCapabilities common;
     private final Runnable wakeMaintenance;
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
@@ -85,11 +85,11 @@ public final class MemberHealth {
     public MemberHealth(
             ClusterContext context,
             Followers followers,
-            Witness witness,
+            StaleCopyDetector staleCopies,
             CommonCapabilities common,
             Runnable wakeMaintenance) {
         this.wakeMaintenance = wakeMaintenance;
-        this.witness = witness;
+        this.staleCopies = staleCopies;
         this.context = context;
         this.followers = followers;
         this.common = common;
@@ -238,11 +238,11 @@ public final class MemberHealth {
                 .ask(
                         peer.address(),
                         PeerCall.HELLO,
-                        witness.introduceTo(peer.id()).encoded(),
+                        staleCopies.introduceTo(peer.id()).encoded(),
                         timeout)
                 .thenApply(Handshake::read)
                 .thenApply(told -> {
-                    witness.judge(told);
+                    staleCopies.judge(told);
                     boolean isMember = context.isFrom(peer.id(), told);
                     // A majority can elect a leader before the last founder has entered the
                     // cluster.
@@ -252,7 +252,7 @@ public final class MemberHealth {
                         common.heard(told);
                     }
                     if (isMember) {
-                        witness.met(told);
+                        staleCopies.met(told);
                         handshakes.put(peer.id(), told);
                         reports.put(peer.id(), told.report(sent, Instant.now()));
                     }
@@ -308,7 +308,7 @@ public final class MemberHealth {
 
     /// Asks a member for its term, as a strong read does.
     public CompletableFuture<Long> term(Peer member, Duration limit) {
-        return context.links().term(member, run -> witness.recognises(member.id(), run), limit);
+        return context.links().term(member, run -> staleCopies.recognises(member.id(), run), limit);
     }
 
     /// The zone that a member has last reported, or empty.

@@ -31,7 +31,7 @@ public record MemberView(
         List<String> names,
         List<Peer> others,
         Map<String, Peer> byName,
-        List<ReadBarrier.Electorate> voters,
+        List<ReadBarrier.VoterSet> voters,
         List<Seat> seats,
         Map<String, String> directories) {
 
@@ -54,7 +54,7 @@ public record MemberView(
                         .filter(half -> !half.isEmpty())
                         .map(Membership::names)
                         .map(half ->
-                                new ReadBarrier.Electorate(
+                                new ReadBarrier.VoterSet(
                                         half.size(),
                                         others(self, half, addresses),
                                         half.contains(self)))
@@ -79,7 +79,7 @@ public record MemberView(
 
     /// Whether this member votes in the old or the new configuration.
     public boolean votes() {
-        return voters.stream().anyMatch(ReadBarrier.Electorate::hasSelf);
+        return voters.stream().anyMatch(ReadBarrier.VoterSet::hasSelf);
     }
 
     /// This member's view of the quorum. During a change it has the new voters, unless the old ones
@@ -106,7 +106,7 @@ public record MemberView(
                 : Membership.names(configuration.getCurrentPeers(role));
     }
 
-    public List<ReadBarrier.Electorate> electorates() {
+    public List<ReadBarrier.VoterSet> voterSets() {
         if (voters.isEmpty()) {
             throw new IllegalStateException("this member is starting");
         }

@@ -33,17 +33,17 @@ public final class StartInquiry {
     private static final long PAUSE_MILLIS = 50;
 
     private final ClusterContext context;
-    private final Witness witness;
+    private final StaleCopyDetector staleCopies;
     private final Map<Endpoint, Handshake> answers = new LinkedHashMap<>();
 
     /// Asks nothing before [#ask].
-    public StartInquiry(ClusterContext context, Witness witness) {
+    public StartInquiry(ClusterContext context, StaleCopyDetector staleCopies) {
         this.context = context;
-        this.witness = witness;
+        this.staleCopies = staleCopies;
     }
 
-    /// Tells the [Witness] what the others say. Learners ask only the voters, since there may be
-    /// many.
+    /// Tells the [StaleCopyDetector] what the others say. Learners ask only the voters, since there
+    /// may be many.
     ///
     /// @throws ConcordException.OpenFailed if another process of this member runs
     public void ask(RaftConfiguration stored, Discovery discovery) {
@@ -64,7 +64,7 @@ public final class StartInquiry {
                         .filter(it -> it.id().equals(self) && !places.contains(it.address()))
                         .map(Peer::address)
                         .toList());
-        witness.judgeAtStart(
+        staleCopies.judgeAtStart(
                 answers.values(),
                 stored.getLogEntryIndex(),
                 coversEveryMajority(stored.getCurrentPeers())
@@ -103,14 +103,14 @@ public final class StartInquiry {
                 });
     }
 
-    /// Has the [Witness] refuse a sole voter whose log ends before what the others have committed.
-    /// Such a voter must have every entry, and the others may never have met it.
+    /// Has the [StaleCopyDetector] refuse a sole voter whose log ends before what the others have
+    /// committed. Such a voter must have every entry, and the others may never have met it.
     ///
     /// @param newest the last configuration in the log, committed or not
     /// @param lastIndex the end of the log
     public void checkSoleVoter(RaftConfiguration stored, RaftConfiguration newest, long lastIndex) {
         if (committed() > lastIndex && isSoleVoter(stored) && isSoleVoter(newest)) {
-            witness.refuse(
+            staleCopies.refuse(
                     "it names this member as the only voter, but the cluster has committed later entries");
         }
     }
@@ -125,17 +125,17 @@ public final class StartInquiry {
     }
 
     /// Asks the members that have answered to record this start. Call it once this member listens.
-    public CompletableFuture<?> showRun() {
+    public CompletableFuture<?> announceStart() {
         long begun = System.nanoTime();
         return CompletableFuture.allOf(
                         answers.keySet().stream()
-                                .map(it -> showRun(it, begun))
+                                .map(it -> announceStart(it, begun))
                                 .toArray(CompletableFuture[]::new))
                 .exceptionally(unheard -> null);
     }
 
     /// Retries, because the other member calls back, at first on a connection that is still broken.
-    private CompletableFuture<Reply> showRun(Endpoint to, long begun) {
+    private CompletableFuture<Reply> announceStart(Endpoint to, long begun) {
         return new Message.Move(context.self().address())
                 .send(context.links(), to, LIMIT)
                 .thenCompose(reply ->
@@ -145,7 +145,7 @@ public final class StartInquiry {
                                 ? new CompletableFuture<Reply>()
                                         .completeOnTimeout(
                                                 reply, PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                                        .thenCompose(paused -> showRun(to, begun))
+                                        .thenCompose(paused -> announceStart(to, begun))
                                 : CompletableFuture.completedFuture(reply));
     }
 }

@@ -75,7 +75,7 @@ public final class AppendReceiver {
         /// Runs on the network thread, so it declines during an election, when the server's lock
         /// may be held across an fsync.
         @Override
-        public boolean receiveQuickly(byte[] message) throws IOException {
+        public boolean tryReceiveInline(byte[] message) throws IOException {
             return isFollowing() && takesFastPath(Append.read(message));
         }
 

@@ -79,8 +79,8 @@ final class AppendStreams {
     }
 
     /// Whether entries are still on their way to the follower.
-    boolean isCarrying() {
-        return parts.links().bulk(address()).isCarrying();
+    boolean hasDataInTransit() {
+        return parts.links().bulk(address()).hasDataInTransit();
     }
 
     Endpoint address() {

@@ -45,7 +45,7 @@ final class Appender extends LogAppenderBase {
     private volatile boolean hasEnded;
 
     /// The first index of the log that is newer than this appender.
-    private final long begunAt;
+    private final long firstNewIndex;
 
     private final long term;
 
@@ -81,7 +81,7 @@ final class Appender extends LogAppenderBase {
         this.snapshots = new SnapshotSender(this, parts.links());
         this.pacer = new Pacer(loop, parts.followers(), this::advance);
         this.streams = new AppendStreams(parts, getFollowerId(), this::replied, this::resend);
-        this.begunAt = server.getRaftLog().getNextIndex();
+        this.firstNewIndex = server.getRaftLog().getNextIndex();
         this.term = server.getInfo().getCurrentTerm();
     }
 
@@ -164,7 +164,7 @@ final class Appender extends LogAppenderBase {
                 sendNotice();
             }
             sendEntries(pacer.lastDue(OpenSegment.end(getRaftLog()), isUrgent));
-            if (!isUrgent && pacer.isNoticeDue(known())) {
+            if (!isUrgent && pacer.isNoticeDue(followerCommit())) {
                 sendNotice();
             }
         } catch (IOException | RuntimeException e) {
@@ -206,7 +206,7 @@ final class Appender extends LogAppenderBase {
                 slowWork.add(() -> catchUp(next, last, to));
                 isCatchingUp = true;
             } else {
-                send(Excerpt.read(getRaftLog(), previous, next, last));
+                send(EntryRange.read(getRaftLog(), previous, next, last));
             }
         }
     }
@@ -214,7 +214,7 @@ final class Appender extends LogAppenderBase {
     /// The entry before an index, which the log must have reached. Those of this leader's own term
     /// need no look into the log.
     private @Nullable TermIndex before(long next) {
-        return next > begunAt ? TermIndex.valueOf(term, next - 1) : getPrevious(next);
+        return next > firstNewIndex ? TermIndex.valueOf(term, next - 1) : getPrevious(next);
     }
 
     /// Reads old entries from disk, or sends a snapshot. Runs on the appender's thread.
@@ -223,8 +223,8 @@ final class Appender extends LogAppenderBase {
         try {
             SnapshotInfo snapshot = shouldInstallSnapshot();
             if (snapshot == null) {
-                Excerpt excerpt = Excerpt.read(getRaftLog(), getPrevious(next), next, last);
-                then = () -> sendUnlessRewound(excerpt);
+                EntryRange range = EntryRange.read(getRaftLog(), getPrevious(next), next, last);
+                then = () -> sendUnlessRewound(range);
             } else {
                 snapshots.send(snapshot, to, parts.opening(getFollowerId()));
                 then = () -> installed(snapshot);
@@ -243,10 +243,10 @@ final class Appender extends LogAppenderBase {
         });
     }
 
-    private void sendUnlessRewound(Excerpt excerpt) {
+    private void sendUnlessRewound(EntryRange range) {
         try {
-            if (isRunning() && !isProbing && excerpt.first() == getFollower().getNextIndex()) {
-                send(excerpt);
+            if (isRunning() && !isProbing && range.first() == getFollower().getNextIndex()) {
+                send(range);
             }
         } catch (RuntimeException e) {
             resend(e);
@@ -259,13 +259,13 @@ final class Appender extends LogAppenderBase {
         getFollower().setAttemptedToInstallSnapshot();
     }
 
-    private void send(Excerpt excerpt) {
-        Append request = request(excerpt.entries(), excerpt.previous(), callId++);
+    private void send(EntryRange range) {
+        Append request = request(range.entries(), range.previous(), callId++);
         streams.sendEntries(request);
         long now = System.nanoTime();
         pacer.entriesSent(request.commit(), now);
-        inFlight.add(excerpt.first(), excerpt.last(), excerpt.bytes(), now);
-        getFollower().increaseNextIndex(excerpt.last() + 1);
+        inFlight.add(range.first(), range.last(), range.bytes(), now);
+        getFollower().increaseNextIndex(range.last() + 1);
     }
 
     /// Builds a request, or throws if this member has left its term. That check proves that the
@@ -280,7 +280,7 @@ final class Appender extends LogAppenderBase {
         }
         // A new learner must not act on old configurations: they may have an earlier member of its
         // name.
-        boolean isPassive = getFollower().getMatchIndex() < begunAt && isLearner();
+        boolean isPassive = getFollower().getMatchIndex() < firstNewIndex && isLearner();
         if (isPassive) {
             lastPassiveCall = id;
         }
@@ -298,12 +298,12 @@ final class Appender extends LogAppenderBase {
     }
 
     /// The highest index that the follower can apply: it is committed, and on its disk.
-    private long known() {
+    private long followerCommit() {
         return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
     }
 
     private void sendNotice() {
-        long index = known();
+        long index = followerCommit();
         TermIndex previous = pacer.notices().notice(index) ? before(index + 1) : null;
         if (previous != null) {
             streams.sendEntries(request(List.of(), previous, Append.NOTICE));
@@ -334,7 +334,7 @@ final class Appender extends LogAppenderBase {
         if (streams.hasMoved()) {
             streams.close();
             resend("it has moved");
-        } else if (inFlight.isOverdue(System.nanoTime(), streams.isCarrying())) {
+        } else if (inFlight.isOverdue(System.nanoTime(), streams.hasDataInTransit())) {
             resend("entries were not acknowledged");
         }
     }
@@ -383,7 +383,7 @@ final class Appender extends LogAppenderBase {
                     pacer.notices().entriesAcknowledged(System.nanoTime());
                     getLeaderState().onFollowerSuccessAppendEntries(follower);
                 }
-                if (!isActive && match >= begunAt) {
+                if (!isActive && match >= firstNewIndex) {
                     sendHeartbeat(); // it may be needed as a voter at once
                 }
             }
@@ -404,7 +404,8 @@ final class Appender extends LogAppenderBase {
     /// Either there is a later leader, or this machine was reverted with its memory (ADR 31). The
     /// follower then has other entries under the same term and indexes, and cannot tell them apart.
     private boolean isAhead(AppendReply reply) {
-        return reply.commit() >= begunAt && reply.commit() > getRaftLog().getLastCommittedIndex();
+        return reply.commit() >= firstNewIndex
+                && reply.commit() > getRaftLog().getLastCommittedIndex();
     }
 
     private void rewind(long next) {

@@ -23,7 +23,7 @@ final class CommitNotices {
     private long busyNanos;
 
     /// Whether the last entries were sent after no more than a short pause.
-    private boolean isStream;
+    private boolean isBurst;
 
     CommitNotices(long now) {
         busyNanos = now;
@@ -44,7 +44,7 @@ final class CommitNotices {
 
     /// How long a notice that is not urgent waits for entries to take its place.
     long delayNanos(long now) {
-        return isStream ? Math.max(0, STREAM_NANOS - (now - busyNanos)) : 0;
+        return isBurst ? Math.max(0, STREAM_NANOS - (now - busyNanos)) : 0;
     }
 
     /// Records a notice.
@@ -59,7 +59,7 @@ final class CommitNotices {
 
     void entriesSent(long commit, long now) {
         told = Math.max(told, commit);
-        isStream = now - busyNanos < STREAM_NANOS;
+        isBurst = now - busyNanos < STREAM_NANOS;
         busyNanos = now;
     }
 

@@ -65,7 +65,7 @@ final class MemberRpc implements RaftServerRpc {
             StartLeaderElectionRequestProto request) {
         try {
             return StartLeaderElectionReplyProto.parseFrom(
-                    call(PeerCall.STAND, request.getServerRequest(), request.toByteArray()));
+                    call(PeerCall.TIMEOUT_NOW, request.getServerRequest(), request.toByteArray()));
         } catch (IOException e) {
             QueuedLogger.named("concord.raft")
                     .log(System.Logger.Level.DEBUG, "a transfer was not confirmed", e);

@@ -77,7 +77,7 @@ public final class RaftCalls {
                                                             RequestVoteRequestProto.parseFrom(
                                                                     message))
                                                     .toByteArray());
-                    case STAND -> message -> caller.reply(stand(ratis, opening, message));
+                    case TIMEOUT_NOW -> message -> caller.reply(stand(ratis, opening, message));
                     default -> throw new IllegalArgumentException(stream + " is no call of Raft");
                 };
         return new Guarded(stream, opening, receiver);
@@ -118,13 +118,13 @@ public final class RaftCalls {
         }
 
         @Override
-        public boolean receiveQuickly(byte[] message) throws IOException {
+        public boolean tryReceiveInline(byte[] message) throws IOException {
             if (!isAdmitted || !lock.tryLock()) {
                 return false;
             }
             try {
                 begun.incrementAndGet();
-                return receiver.receiveQuickly(message);
+                return receiver.tryReceiveInline(message);
             } finally {
                 lock.unlock();
             }

@@ -89,7 +89,9 @@ final class SnapshotSender {
     /// Waits for the next reply. The time that the chunks need on the link does not count.
     private static byte[] await(BlockingQueue<Object> received, Connection connection)
             throws IOException, InterruptedException {
-        for (int seconds = 0; seconds < REPLY_SECONDS; seconds += connection.isCarrying() ? 0 : 1) {
+        for (int seconds = 0;
+                seconds < REPLY_SECONDS;
+                seconds += connection.hasDataInTransit() ? 0 : 1) {
             Object next = received.poll(1, TimeUnit.SECONDS);
             if (next instanceof byte[] message) {
                 return message;

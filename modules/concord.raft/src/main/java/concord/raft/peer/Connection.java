@@ -84,16 +84,16 @@ public final class Connection {
 
     /// Whether bytes have been on their way for a while. A timeout for their reply must not run
     /// meanwhile: they arrive, or the connection ends.
-    public boolean isCarrying() {
+    public boolean hasDataInTransit() {
         OutgoingCalls now = current;
-        return now != null && now.isCarrying();
+        return now != null && now.hasDataInTransit();
     }
 
     /// See [OutgoingCalls#tick].
-    void tick(long patienceSeconds) {
+    void tick(long timeoutSeconds) {
         OutgoingCalls now = current;
         if (now != null && now.isOpen()) {
-            now.tick(patienceSeconds);
+            now.tick(timeoutSeconds);
         }
     }
 

@@ -91,7 +91,7 @@ final class IncomingCalls implements FrameLink.Receiver {
             }
         } else {
             questions.incrementAndGet();
-            if (service.isQuick(kind.get())) {
+            if (service.isNonBlocking(kind.get())) {
                 answer(kind.get(), frame);
             } else {
                 loop.helpers().execute(() -> answer(kind.get(), frame));
@@ -165,7 +165,7 @@ final class IncomingCalls implements FrameLink.Receiver {
 
         private boolean isHandledHere(byte[] message) {
             try {
-                return receiver.receiveQuickly(message);
+                return receiver.tryReceiveInline(message);
             } catch (IOException | RuntimeException e) {
                 refuse(PeerService.reason(e));
                 return true;

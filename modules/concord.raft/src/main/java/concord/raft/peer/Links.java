@@ -61,7 +61,7 @@ public final class Links implements AutoCloseable {
     private final Supplier<String> cluster;
     private final Map<Endpoint, Link> links = new ConcurrentHashMap<>();
     private final AtomicBoolean isTicking = new AtomicBoolean();
-    private volatile long patienceSeconds = 1;
+    private volatile long timeoutSeconds = 1;
     private volatile boolean allowsPlaintext;
     private volatile boolean closed;
 
@@ -102,7 +102,7 @@ public final class Links implements AutoCloseable {
 
     /// Lets a connection be silent for so long, rounded up to seconds. The default is one second.
     public void tolerate(Duration silence) {
-        patienceSeconds = Math.ceilDiv(silence.toNanos(), SECOND_NANOS);
+        timeoutSeconds = Math.ceilDiv(silence.toNanos(), SECOND_NANOS);
     }
 
     /// Whether a large frame from another member is arriving.
@@ -239,8 +239,8 @@ public final class Links implements AutoCloseable {
 
     private void tick() {
         for (Link link : links.values()) {
-            link.control.tick(patienceSeconds);
-            link.bulk.tick(patienceSeconds);
+            link.control.tick(timeoutSeconds);
+            link.bulk.tick(timeoutSeconds);
         }
     }
 

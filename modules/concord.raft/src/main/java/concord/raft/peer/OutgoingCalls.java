@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class OutgoingCalls implements FrameLink.Receiver {
 
     /// A snapshot that is given up begins again, so it outlasts a short outage.
-    private static final long SNAPSHOT_PATIENCE_SECONDS = 10;
+    private static final long SNAPSHOT_TIMEOUT_SECONDS = 10;
 
     private sealed interface Call {}
 
@@ -177,9 +177,9 @@ final class OutgoingCalls implements FrameLink.Receiver {
     }
 
     /// Probes the connection, or closes it if it is dead. Called once a second, on the loop.
-    void tick(long patienceSeconds) {
+    void tick(long timeoutSeconds) {
         long silent = probes.tick();
-        if (silent < patienceSeconds || (silent < SNAPSHOT_PATIENCE_SECONDS && sendsSnapshot())) {
+        if (silent < timeoutSeconds || (silent < SNAPSHOT_TIMEOUT_SECONDS && sendsSnapshot())) {
             probe();
         } else {
             close("nothing comes back on the connection");
@@ -198,9 +198,9 @@ final class OutgoingCalls implements FrameLink.Receiver {
         link.send(new Frame(PeerCall.TERM.number(), number, links.request(new byte[0]).encoded()));
     }
 
-    /// See [Connection#isCarrying].
-    boolean isCarrying() {
-        return probes.isCarrying() && isOpen();
+    /// See [Connection#hasDataInTransit].
+    boolean hasDataInTransit() {
+        return probes.hasDataInTransit() && isOpen();
     }
 
     /// Takes no further call, and fails the others soon.

@@ -25,7 +25,7 @@ public interface PeerService {
         /// Handles a message on the network thread, if that needs no wait.
         ///
         /// @return false if it has done nothing, and so leaves the message to [#receive]
-        default boolean receiveQuickly(byte[] message) throws IOException {
+        default boolean tryReceiveInline(byte[] message) throws IOException {
             return false;
         }
 
@@ -37,7 +37,7 @@ public interface PeerService {
     }
 
     /// Whether [#answer] will not wait, and so may run on the network thread.
-    default boolean isQuick(PeerCall question) {
+    default boolean isNonBlocking(PeerCall question) {
         return false;
     }
 

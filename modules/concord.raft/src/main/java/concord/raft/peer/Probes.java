@@ -33,7 +33,7 @@ final class Probes {
     private final Deque<Probe> unanswered = new ArrayDeque<>();
     private long bytes;
     private volatile long silentSeconds;
-    private volatile boolean isCarrying;
+    private volatile boolean hasDataInTransit;
     private volatile boolean hasReceipts;
 
     /// @param opening the extra time until the first sign of life
@@ -97,7 +97,7 @@ final class Probes {
         lock.lock();
         try {
             Probe oldest = unanswered.peek();
-            isCarrying = oldest != null;
+            hasDataInTransit = oldest != null;
             long silent = silentSeconds;
             silentSeconds = silent + 1;
             long transfer = (oldest == null ? 0 : oldest.bytesAhead) / BYTES_PER_SECOND;
@@ -110,7 +110,7 @@ final class Probes {
     }
 
     /// Whether a probe was still on its way at the last tick.
-    boolean isCarrying() {
-        return isCarrying;
+    boolean hasDataInTransit() {
+        return hasDataInTransit;
     }
 }

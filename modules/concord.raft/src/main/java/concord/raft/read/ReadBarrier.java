@@ -48,7 +48,7 @@ public final class ReadBarrier implements AutoCloseable {
         OptionalLong termAt(long index);
 
         /// The voters of each configuration whose majority is required.
-        List<Electorate> electorates();
+        List<VoterSet> voterSets();
 
         /// Whether an answer is from that member's recorded directory and its last known start.
         boolean recognises(String member, String run);
@@ -59,7 +59,7 @@ public final class ReadBarrier implements AutoCloseable {
     /// @param voters their number
     /// @param others the other voters that have a known address; the rest count as silent
     /// @param hasSelf whether this member is a voter
-    public record Electorate(int voters, List<Peer> others, boolean hasSelf) {
+    public record VoterSet(int voters, List<Peer> others, boolean hasSelf) {
 
         /// The number of other voters needed for a majority.
         int needed() {
@@ -164,7 +164,7 @@ public final class ReadBarrier implements AutoCloseable {
         OptionalLong term = raft.leads();
         if (term.isPresent() && term.getAsLong() == itsTerm) {
             long index = raft.committedIndex();
-            List<Electorate> all = raft.electorates();
+            List<VoterSet> all = raft.voterSets();
             // Still the leader, so these are the voters of its own log.
             if (all.size() == 1 && all.getFirst().isMajorityWith(asker) && raft.term() == itsTerm) {
                 return CompletableFuture.completedFuture(index);
@@ -205,8 +205,7 @@ public final class ReadBarrier implements AutoCloseable {
             assert raft.termAt(index).orElse(Long.MAX_VALUE) >= term.getAsLong()
                     : "a leader serves reads only from its own term on (dissertation, §6.4)";
             return level == Consistency.STRONG
-                    ? terms.confirm(raft.electorates(), term.getAsLong())
-                            .thenApply(ignored -> index)
+                    ? terms.confirm(raft.voterSets(), term.getAsLong()).thenApply(ignored -> index)
                     : CompletableFuture.completedFuture(index);
         }
         return raft.otherLeader()

@@ -32,29 +32,29 @@ final class TermCheck {
         this.limit = limit;
     }
 
-    /// Completes when a majority of each electorate confirms that it is in no newer term.
-    CompletableFuture<Void> confirm(List<ReadBarrier.Electorate> electorates, long term) {
-        return electorates.size() == 1
-                ? confirm(electorates.getFirst(), term)
+    /// Completes when a majority of each voterSet confirms that it is in no newer term.
+    CompletableFuture<Void> confirm(List<ReadBarrier.VoterSet> voterSets, long term) {
+        return voterSets.size() == 1
+                ? confirm(voterSets.getFirst(), term)
                 : CompletableFuture.allOf(
-                        electorates.stream()
-                                .map(electorate -> confirm(electorate, term))
+                        voterSets.stream()
+                                .map(voterSet -> confirm(voterSet, term))
                                 .toArray(CompletableFuture[]::new));
     }
 
-    private CompletableFuture<Void> confirm(ReadBarrier.Electorate electorate, long term) {
-        List<Peer> voters = electorate.others();
+    private CompletableFuture<Void> confirm(ReadBarrier.VoterSet voterSet, long term) {
+        List<Peer> voters = voterSet.others();
         assert voters.stream().map(Peer::id).distinct().count() == voters.size()
-                        && voters.size() + (electorate.hasSelf() ? 1 : 0) <= electorate.voters()
+                        && voters.size() + (voterSet.hasSelf() ? 1 : 0) <= voterSet.voters()
                 : "only voters confirm a term, each once (dissertation, §6.4)";
-        if (electorate.needed() <= 0) {
+        if (voterSet.needed() <= 0) {
             return CompletableFuture.completedFuture(null);
         }
-        if (voters.size() < electorate.needed()) {
+        if (voters.size() < voterSet.needed()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("the addresses of a majority are unknown"));
         }
-        Round round = new Round(voters, electorate.needed(), term);
+        Round round = new Round(voters, voterSet.needed(), term);
         links.loop().execute(round::begin);
         return round.done;
     }

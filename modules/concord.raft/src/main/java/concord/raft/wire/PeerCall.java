@@ -33,7 +33,7 @@ public enum PeerCall {
     /// Carries Ratis' request for a vote.
     VOTE(12, true),
     /// Carries Ratis' request to stand for election at once.
-    STAND(13, true);
+    TIMEOUT_NOW(13, true);
 
     private static final List<PeerCall> ALL = List.of(values());
 

@@ -66,7 +66,7 @@ class UnbegunTest {
     private static void forgetSightings(Path identity) throws IOException {
         String json =
                 Files.readAllLines(identity).getFirst().replaceFirst(",\"sightings\":.*", "}");
-        Files.writeString(identity, SummedLine.of(json));
+        Files.writeString(identity, ChecksummedLine.of(json));
     }
 
     @Test

@@ -53,7 +53,7 @@ class VerdictTest {
             data.createGroup(CLUSTER, MEMBERS);
             StoredMembership.replace(group, MEMBERS, TermIndex.valueOf(1, 0));
             Identity identity = Identity.open(data);
-            identity.promise(CLUSTER, new Promises(term, false, synced, 0));
+            identity.promise(CLUSTER, new DurableState(term, false, synced, 0));
             identity.save();
             try (SyncedIndex note = new SyncedIndex(group, true)) {
                 note.raise(synced);

@@ -80,12 +80,12 @@ public final class Mirror implements PeerService, AutoCloseable {
     public Receiver open(PeerCall stream, Request request, Caller caller) {
         return new Receiver() {
             @Override
-            public boolean receiveQuickly(byte[] message) {
-                boolean isQuick = stream != PeerCall.SNAPSHOT && message.length % 2 == 0;
-                if (isQuick) {
+            public boolean tryReceiveInline(byte[] message) {
+                boolean isNonBlocking = stream != PeerCall.SNAPSHOT && message.length % 2 == 0;
+                if (isNonBlocking) {
                     receive(message);
                 }
-                return isQuick;
+                return isNonBlocking;
             }
 
             @Override

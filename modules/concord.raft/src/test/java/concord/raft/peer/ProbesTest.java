@@ -78,11 +78,11 @@ class ProbesTest {
         for (int i = 0; i < 100; i++) {
             probes.heard();
             assertEquals(0, probes.tick());
-            assertTrue(probes.isCarrying());
+            assertTrue(probes.hasDataInTransit());
             probe();
         }
         answer(calls);
         assertEquals(0, probes.tick());
-        assertFalse(probes.isCarrying());
+        assertFalse(probes.hasDataInTransit());
     }
 }

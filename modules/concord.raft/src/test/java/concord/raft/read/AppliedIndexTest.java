@@ -155,7 +155,7 @@ class AppliedIndexTest {
         }
 
         @Override
-        public List<ReadBarrier.Electorate> electorates() {
+        public List<ReadBarrier.VoterSet> voterSets() {
             return List.of();
         }
 

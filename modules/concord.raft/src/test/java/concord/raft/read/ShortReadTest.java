@@ -33,13 +33,13 @@ class ShortReadTest {
         links.close();
     }
 
-    private static ReadBarrier.Electorate voters(boolean hasLeader, String... others) {
+    private static ReadBarrier.VoterSet voters(boolean hasLeader, String... others) {
         List<Peer> peers =
                 Stream.of(others).map(id -> new Peer(id, new Endpoint("127.0.0.1", 1))).toList();
-        return new ReadBarrier.Electorate(peers.size() + (hasLeader ? 1 : 0), peers, hasLeader);
+        return new ReadBarrier.VoterSet(peers.size() + (hasLeader ? 1 : 0), peers, hasLeader);
     }
 
-    private boolean isAnswered(String asker, long term, ReadBarrier.Electorate... electorates) {
+    private boolean isAnswered(String asker, long term, ReadBarrier.VoterSet... voterSets) {
         ReadBarrier.Raft leader =
                 (ReadBarrier.Raft)
                         Proxy.newProxyInstance(
@@ -50,7 +50,7 @@ class ShortReadTest {
                                             case "leads", "termAt" -> OptionalLong.of(TERM);
                                             case "term" -> TERM;
                                             case "committedIndex" -> COMMITTED;
-                                            default -> List.of(electorates);
+                                            default -> List.of(voterSets);
                                         });
         ReadBarrier barrier =
                 new ReadBarrier(

@@ -141,11 +141,12 @@ public enum Bug {
             case TRUSTED_RUN ->
                     weaver.returns(RAFT + "message/Lineage.isBehind", CodeBuilder::iconst_0);
             case FORK_AS_LAG ->
-                    weaver.returns(RAFT + "members/Witness.withRisk", code -> code.aload(1));
+                    weaver.returns(
+                            RAFT + "members/StaleCopyDetector.withRisk", code -> code.aload(1));
             case HIDDEN_FORK -> pass(weaver, RAFT + "members/StartInquiry.coversEveryMajority");
             case NO_OBJECTION ->
                     weaver.returns(
-                            RAFT + "members/Witness.objection",
+                            RAFT + "members/StaleCopyDetector.objection",
                             code ->
                                     code.invokestatic(
                                             OPTIONAL, "empty", MethodTypeDesc.of(OPTIONAL)));
@@ -161,7 +162,7 @@ public enum Bug {
                                             true));
             case SMALL_MAJORITY ->
                     weaver.in(
-                            RAFT + "read/ReadBarrier\\$Electorate",
+                            RAFT + "read/ReadBarrier\\$VoterSet",
                             (method, it) ->
                                     method.endsWith(".needed") && it instanceof ReturnInstruction
                                             ? code -> code.iconst_1().isub().with(it)

@@ -49,7 +49,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                     Map.entry(
                             RAFT + "disk/",
                             "GroupRules Identity LogRules SegmentScan SyncedIndex TailRepair"),
-                    Map.entry(RAFT + "members/", "ClockSync StartInquiry Witness"),
+                    Map.entry(RAFT + "members/", "ClockSync StartInquiry StaleCopyDetector"),
                     Map.entry(CORE + "machine/", "Deadlines Expiry Leases Sessions"),
                     Map.entry(
                             CORE + "recipe/",

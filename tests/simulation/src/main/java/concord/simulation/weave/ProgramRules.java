@@ -128,7 +128,7 @@ final class ProgramRules {
     private void sizes() {
         String hooks = "world/Sizes.";
         replaceConstant(RAFT + "config/RaftSettings", 1L << 20, CodeBuilder::lconst_1);
-        replaceConstant(RAFT + "net/Excerpt", 1024L, Hook.of(hooks + "entriesInAppend")::call);
+        replaceConstant(RAFT + "net/EntryRange", 1024L, Hook.of(hooks + "entriesInAppend")::call);
         replaceConstant(RAFT + "commit/GroupCommitter", 256 << 10, Hook.of(hooks + "batch")::call);
         replaceConstant(RAFT + "commit/GroupCommitter", 16 << 10, code -> code.loadConstant(200));
         Hook window = Hook.of(hooks + "window");

@@ -29,7 +29,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /// Makes the [Observation]s of one term, without blocking. Confined to the controller's thread.
-final class ClusterObserver {
+final class ObservationBuilder {
 
     private static final System.Logger LOG = QueuedLogger.named("concord.raft");
 
@@ -52,7 +52,7 @@ final class ClusterObserver {
     private final Set<String> reported = new HashSet<>();
     private long observedIndex;
 
-    ClusterObserver(
+    ObservationBuilder(
             Settings settings, ClusterContext context, MemberHealth health, JoinRequests requests) {
         this.context = context;
         this.health = health;

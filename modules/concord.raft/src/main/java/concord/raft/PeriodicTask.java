@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /// Repeats a round of work on a thread of its own: at a short interval while something happens, and
 /// otherwise after a long sleep. Two rounds are never closer than that interval.
-final class Metronome implements Executor, AutoCloseable {
+final class PeriodicTask implements Executor, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor thread;
     private final long intervalNanos;
@@ -26,7 +26,7 @@ final class Metronome implements Executor, AutoCloseable {
     private long endedNanos;
 
     /// @param round returns whether the next round may wait for the sleep to end, or for a [#wake]
-    Metronome(String name, Duration interval, Duration sleep, BooleanSupplier round) {
+    PeriodicTask(String name, Duration interval, Duration sleep, BooleanSupplier round) {
         this.thread = new ScheduledThreadPoolExecutor(1, EngineParts.daemon(name));
         this.intervalNanos = interval.toNanos();
         this.sleepNanos = sleep.toNanos();

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class SegmentFollowerTest {
+final class SegmentTailerTest {
 
     private static final long FIRST = 1000;
     private static final long ALL = Long.MAX_VALUE;
 
-    private final SegmentFollower follower = new SegmentFollower();
+    private final SegmentTailer follower = new SegmentTailer();
     private final Random random = new Random(1);
 
     /// The offset after each entry.
@@ -52,14 +52,14 @@ final class SegmentFollowerTest {
             }
             assertEquals(last(), follow(ALL));
         }
-        assertEquals(last(), new SegmentFollower().follow(writer.segment(), ALL, 0));
+        assertEquals(last(), new SegmentTailer().follow(writer.segment(), ALL, 0));
     }
 
     @Test
     void findsALengthThatLiesAcrossTheEndOfARead() throws IOException {
         append(1000);
         long framing = writer.size() - SegmentScan.HEADER.length - 1000;
-        int windowEnd = SegmentScan.HEADER.length + SegmentFollower.WINDOW_BYTES;
+        int windowEnd = SegmentScan.HEADER.length + SegmentTailer.WINDOW_BYTES;
         while (windowEnd - writer.size() > 4000) {
             append(1000);
         }
@@ -91,7 +91,7 @@ final class SegmentFollowerTest {
 
                 assertEquals(
                         FIRST - 1 + ends.stream().filter(end -> end <= kept).count(),
-                        new SegmentFollower().follow(writer.segment(), ALL, 0),
+                        new SegmentTailer().follow(writer.segment(), ALL, 0),
                         kept + " bytes");
             }
         }

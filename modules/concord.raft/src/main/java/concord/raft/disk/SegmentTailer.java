@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A busy member adds thousands of entries between two looks, so one read covers many small ones.
 ///
 /// Not thread-safe.
-final class SegmentFollower {
+final class SegmentTailer {
 
     static final int WINDOW_BYTES = 64 << 10;
 
@@ -32,15 +32,15 @@ final class SegmentFollower {
     /// The last entry that was found. The next look must find it again.
     private @Nullable Cursor cursor;
 
-    private record Cursor(Path segment, int lowerings, long index, long offset) {}
+    private record Cursor(Path segment, int truncations, long index, long offset) {}
 
     /// Returns the last entry in the file, up to the synced one. A missing file counts as empty.
     ///
-    /// @param lowerings see [SyncedIndex#lowerings]
-    long follow(Segment open, long synced, int lowerings) throws IOException {
+    /// @param truncations see [SyncedIndex#truncations]
+    long follow(Segment open, long synced, int truncations) throws IOException {
         Cursor from = cursor;
-        if (from == null || !from.segment.equals(open.path()) || from.lowerings != lowerings) {
-            from = new Cursor(open.path(), lowerings, open.first(), SegmentScan.HEADER.length);
+        if (from == null || !from.segment.equals(open.path()) || from.truncations != truncations) {
+            from = new Cursor(open.path(), truncations, open.first(), SegmentScan.HEADER.length);
         }
         long index = from.index;
         try (FileChannel file = FileChannel.open(open.path())) {
@@ -64,7 +64,7 @@ final class SegmentFollower {
                 if (length <= 0 || end > size) {
                     break;
                 }
-                cursor = new Cursor(open.path(), lowerings, index, offset);
+                cursor = new Cursor(open.path(), truncations, index, offset);
                 offset = end;
             }
         } catch (NoSuchFileException rolledOrDeleted) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param previous the entry before them; null at the start of the log
 /// @param entries at least one
 /// @param bytes their size
-record Excerpt(@Nullable TermIndex previous, List<LogEntryProto> entries, long bytes) {
+record EntryRange(@Nullable TermIndex previous, List<LogEntryProto> entries, long bytes) {
 
     private static final int MAX_ENTRIES = 1024;
 
@@ -22,7 +22,7 @@ record Excerpt(@Nullable TermIndex previous, List<LogEntryProto> entries, long b
     ///
     /// @param last the last index that may be read
     /// @throws IOException if the log does not have the first index
-    static Excerpt read(RaftLog log, @Nullable TermIndex previous, long first, long last)
+    static EntryRange read(RaftLog log, @Nullable TermIndex previous, long first, long last)
             throws IOException {
         long end = Math.min(last + 1, first + MAX_ENTRIES);
         List<LogEntryProto> entries = new ArrayList<>();
@@ -40,7 +40,7 @@ record Excerpt(@Nullable TermIndex previous, List<LogEntryProto> entries, long b
         if (entries.isEmpty() || (previous == null && first > RaftLog.LEAST_VALID_LOG_INDEX)) {
             throw new IOException("the log does not continue at index " + first);
         }
-        return new Excerpt(previous, entries, bytes);
+        return new EntryRange(previous, entries, bytes);
     }
 
     long first() {

@@ -6,9 +6,9 @@ import java.util.zip.CRC32C;
 
 /// The content of a small file: a line of JSON and a line with its CRC-32C. A release that knows no
 /// checksum in that file stops reading at the end of the JSON.
-final class SummedLine {
+final class ChecksummedLine {
 
-    private SummedLine() {}
+    private ChecksummedLine() {}
 
     static String of(String json) {
         CRC32C sum = new CRC32C();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A member judges itself by what the others know of it, and rejects the Raft calls of a copy. No
 /// method waits for the disk, except [#refusal] and [#remember].
-public final class Witness {
+public final class StaleCopyDetector {
 
     private final ClusterContext context;
     private final Identity identity;
@@ -47,7 +47,7 @@ public final class Witness {
 
     /// @param end this member's last synced entry, and then its term
     /// @param precedesJoin whether a log index is from before this member was added
-    public Witness(
+    public StaleCopyDetector(
             ClusterContext context,
             Identity identity,
             Followers followers,

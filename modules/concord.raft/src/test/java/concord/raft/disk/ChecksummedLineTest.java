@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SummedLineTest {
+class ChecksummedLineTest {
 
     private static final ClusterProposal ADDED = new ClusterProposal("c", "n1", List.of(), 1234, 5);
 

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Timeout;
 
 /// Its sleep lasts a day here, so each round has another cause.
 @Timeout(60)
-class MetronomeTest {
+class PeriodicTaskTest {
 
     private final Semaphore rounds = new Semaphore(0);
     private final AtomicInteger busyRounds = new AtomicInteger();
 
-    private Metronome start(Duration interval) {
-        Metronome metronome =
-                new Metronome(
+    private PeriodicTask start(Duration interval) {
+        PeriodicTask task =
+                new PeriodicTask(
                         "test",
                         interval,
                         Duration.ofDays(1),
@@ -30,8 +30,8 @@ class MetronomeTest {
                             rounds.release();
                             return mayRest;
                         });
-        metronome.start();
-        return metronome;
+        task.start();
+        return task;
     }
 
     private void assertRounds(int count) throws InterruptedException {
@@ -42,12 +42,12 @@ class MetronomeTest {
     /// What has woken it may begin only after the next round, so one more follows.
     @Test
     void itSleepsUntilItIsWokenAndThenGoesOnWhileThereIsWork() throws InterruptedException {
-        try (Metronome metronome = start(Duration.ofMillis(1))) {
+        try (PeriodicTask task = start(Duration.ofMillis(1))) {
             assertRounds(2);
-            metronome.wake();
+            task.wake();
             assertRounds(2);
             busyRounds.set(5);
-            metronome.wake();
+            task.wake();
             assertRounds(6);
         }
     }
@@ -55,9 +55,9 @@ class MetronomeTest {
     /// The watchdog counts its rounds as time.
     @Test
     void noWakeUpShortensTheInterval() throws InterruptedException {
-        try (Metronome metronome = start(Duration.ofHours(1))) {
+        try (PeriodicTask task = start(Duration.ofHours(1))) {
             assertRounds(1);
-            metronome.wake();
+            task.wake();
             assertRounds(0);
             assertEquals(-1, busyRounds.get());
         }
@@ -70,9 +70,8 @@ class MetronomeTest {
                     rounds.release();
                     throw new OutOfMemoryError("imitated");
                 };
-        try (var metronome =
-                new Metronome("test", Duration.ofMillis(1), Duration.ofDays(1), round)) {
-            metronome.start();
+        try (var task = new PeriodicTask("test", Duration.ofMillis(1), Duration.ofDays(1), round)) {
+            task.start();
             assertTrue(rounds.tryAcquire(2, 10, TimeUnit.SECONDS));
         }
     }
