@@ -35,6 +35,7 @@ final class Lifecycle {
 
     private final Observer observer;
     private volatile Phase phase = Phase.NEW;
+    private volatile Phase previous = Phase.NEW;
 
     Lifecycle(Observer observer) {
         this.observer = observer;
@@ -51,15 +52,17 @@ final class Lifecycle {
         if (next.compareTo(phase) <= 0) {
             return false;
         }
+        previous = phase;
         phase = next;
         QueuedLogger.named("concord.raft").log(System.Logger.Level.DEBUG, next.description());
         observer.phaseChanged(next.description());
         return true;
     }
 
-    /// Whether the search for a cluster is over.
+    /// Whether the member has found its cluster, even if it has closed since.
     boolean hasEntered() {
-        return phase.compareTo(Phase.FINDING_CLUSTER) > 0;
+        Phase now = phase;
+        return (now == Phase.CLOSED ? previous : now).compareTo(Phase.FINDING_CLUSTER) > 0;
     }
 
     /// Whether the member has applied the log, and waits for nothing but its vote.

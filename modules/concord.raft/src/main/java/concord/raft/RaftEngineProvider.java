@@ -131,7 +131,7 @@ public final class RaftEngineProvider implements EngineProvider {
                 return false;
             }
             Settings fresh = OwnIdentity.complete(ClusterSecrets.read(settings), Optional.empty());
-            return FreshStart.prepare(fresh, state, refusal, surroundings);
+            return FreshStart.prepare(fresh, directory, state, refusal, surroundings);
         } catch (IOException | ConcordException e) {
             refusal.addSuppressed(e);
             return false;

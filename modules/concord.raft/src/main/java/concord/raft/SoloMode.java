@@ -247,7 +247,6 @@ final class SoloMode implements RaftMode {
 
     @Override
     public synchronized void close() {
-        life.advance(Phase.CLOSED);
         SoloWriter now = writer;
         try {
             if (now != null) {

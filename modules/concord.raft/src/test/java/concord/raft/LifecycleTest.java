@@ -28,12 +28,13 @@ class LifecycleTest {
                 @Override
                 public void phaseChanged(String description) {
                     heard.add(description);
+                    throw new IllegalStateException("a faulty observer stops nothing");
                 }
             };
 
     @ParameterizedTest
     @CsvSource({
-        "SOLO, CHECKING_FILES LOADING SERVING CLOSED",
+        "SOLO, CHECKING_FILES LOADING SERVING",
         "RATIS, CHECKING_FILES INQUIRING LOADING FINDING_CLUSTER AWAITING_LEADER SERVING CLOSED"
     })
     void observersHearEachPhaseOfARestart(LogOwner owner, String phases, @TempDir Path directory) {
@@ -49,9 +50,10 @@ class LifecycleTest {
 
     @Test
     void aStartThatEndsAfterACloseDoesNotServe() {
-        Lifecycle life = new Lifecycle(observer);
+        Lifecycle life = new Lifecycle(_ -> {});
         assertTrue(life.advance(Phase.CLOSED));
         assertFalse(life.advance(Phase.SERVING));
         assertFalse(life.canServe());
+        assertFalse(life.hasEntered());
     }
 }

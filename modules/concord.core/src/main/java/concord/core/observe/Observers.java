@@ -100,10 +100,15 @@ public final class Observers implements Observer {
 
     @Override
     public void logSynced(long nanos) {
+        tellSafely(observer -> observer.logSynced(nanos));
+    }
+
+    /// The log would take an observer's failure for that of the disk, and a close would end early.
+    private void tellSafely(Consumer<Observer> signal) {
         for (Observer observer : all) {
             try {
-                observer.logSynced(nanos);
-            } catch (RuntimeException e) { // the log would take it for a failed disk
+                signal.accept(observer);
+            } catch (RuntimeException e) {
                 QueuedLogger.named("concord").log(Level.WARNING, "An observer has failed.", e);
             }
         }
@@ -116,7 +121,7 @@ public final class Observers implements Observer {
 
     @Override
     public void phaseChanged(String description) {
-        all.forEach(observer -> observer.phaseChanged(description));
+        tellSafely(observer -> observer.phaseChanged(description));
     }
 
     /// Calls a listener with the reason when the member has stopped by itself.

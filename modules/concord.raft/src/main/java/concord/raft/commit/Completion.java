@@ -65,12 +65,15 @@ public final class Completion {
         return true;
     }
 
-    /// Releases the batch if there is no other, and so nothing to send next.
+    /// Releases the batch if its caller has committed it, or if there is nothing to send next.
     private boolean releaseIfAlone(Batch batch) {
         lock.lock();
         try {
             boolean isAlone =
-                    inFlight.size() == 1 && backlog.openCount() == 0 && !backlog.hasSealed();
+                    committer.isCommittingHere()
+                            || (inFlight.size() == 1
+                                    && backlog.openCount() == 0
+                                    && !backlog.hasSealed());
             if (isAlone) {
                 release(batch);
             }

@@ -67,7 +67,8 @@ public final class GroupCommitter {
     /// The number of proposals the open batch lingers for.
     private int expected;
 
-    private boolean submitting;
+    /// The one thread that is handing a batch to the connection.
+    private @Nullable Thread submitter;
 
     /// Whether the last batch had several proposals, so that others are likely to follow.
     private boolean concurrent;
@@ -115,7 +116,7 @@ public final class GroupCommitter {
     /// Whether the proposal just added is the only one that waits.
     private boolean isAlone() {
         return !concurrent
-                && !submitting
+                && submitter == null
                 && backlog.openCount() == 1
                 && !backlog.hasSealed()
                 && !inFlight.isFull()
@@ -124,20 +125,22 @@ public final class GroupCommitter {
 
     /// Submits the batches that are ready, unless another thread is already doing so.
     private void sendReady() {
-        while (!submitting && connection instanceof Connection to && next() instanceof Batch next) {
+        while (submitter == null
+                && connection instanceof Connection to
+                && next() instanceof Batch next) {
             send(next, to);
         }
     }
 
     /// Submits a batch without the lock, so that other callers can fill the next one or time out.
     private void send(Batch batch, Connection to) {
-        submitting = true;
+        submitter = Thread.currentThread();
         lock.unlock();
         try {
             to.submit(batch);
         } finally {
             lock.lock();
-            submitting = false;
+            submitter = null;
         }
     }
 
@@ -223,6 +226,11 @@ public final class GroupCommitter {
     /// The connection, if it is that of a standalone member.
     @Nullable DirectConnection direct() {
         return connection instanceof DirectConnection to ? to : null;
+    }
+
+    /// Whether the current thread is committing a batch itself, and will send the next afterwards.
+    boolean isCommittingHere() {
+        return Thread.currentThread().equals(submitter);
     }
 
     boolean isConnected() {

@@ -6,6 +6,7 @@ import concord.core.Settings;
 import concord.core.log.QueuedLogger;
 import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
+import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DirectoryState;
 import concord.raft.disk.SetAside;
 import concord.raft.message.ClusterId;
@@ -32,6 +33,7 @@ public final class FreshStart {
     /// @param state that of the directory, which the caller has locked
     public static boolean prepare(
             Settings settings,
+            DataDirectory directory,
             DirectoryState state,
             ConcordException refusal,
             Surroundings surroundings)
@@ -60,6 +62,7 @@ public final class FreshStart {
                                     return System.nanoTime() - begun < limitNanos;
                                 });
         if (hasMajority) {
+            directory.requireLocked();
             Path place = SetAside.move(state.root(), why);
             QueuedLogger.named("concord.raft")
                     .log(

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -265,10 +266,29 @@ class GroupCommitterTest {
         log.assertAnsweredElsewhere(callers);
     }
 
+    @Test
+    void aCallerThatCommitsItselfWaitsForNoCallbackOfAnother() {
+        List<Runnable> blocked = new ArrayList<>();
+        var slow = new GroupCommitter(blocked::add, NODE, SESSION, 1 << 20, _ -> {});
+        var log = new LogThread();
+        slow.connect(log);
+        slow.propose(new TextProposal("a"), 0);
+        slow.completion().applied(line.getFirst());
+        log.acceptsDirect = true;
+        log.onCommit = slow.completion()::applied;
+
+        TextProposal caller = TextProposal.awaited("b");
+        slow.propose(caller, 0);
+
+        assertTrue(caller.isDone());
+    }
+
     /// The connection of a standalone member, whose tasks the test runs.
     private final class LogThread implements GroupCommitter.DirectConnection {
         final List<Runnable> tasks = new ArrayList<>();
+        Consumer<Batch> onCommit = _ -> {};
         boolean isClosed;
+        boolean acceptsDirect;
 
         /// Sends proposals as the second batch, which is then the only one in flight.
         List<TextProposal> send(TextProposal... proposals) {
@@ -299,12 +319,12 @@ class GroupCommitterTest {
 
         @Override
         public boolean acceptsDirect(Proposal proposal) {
-            return false;
+            return acceptsDirect;
         }
 
         @Override
         public void commit(Batch batch) {
-            throw new AssertionError("it accepts no direct commit");
+            onCommit.accept(batch);
         }
     }
 

@@ -74,10 +74,7 @@ final class HolderClient extends Client {
     long step() {
         Machine machine = place.get();
         try (Connection connection = Connection.to(machine, PATIENCE_MILLIS)) {
-            // Release 0.1.0, the other build, is known to let a lost lock be locked again.
-            if (recipe != Recipe.REENTRANT || !machine.runsOtherBuild()) {
-                takeTurn(machine, connection);
-            }
+            takeTurn(machine, connection);
         } catch (IOException e) {
             tally.failed(machine, recipe.label, e);
         }
@@ -96,8 +93,7 @@ final class HolderClient extends Client {
         long firstAnswer = recording.now();
         if (!grant.has("token")) {
             String code = grant.path("code").asText();
-            // Release 0.1.0 reports a lease that expires before its key is written.
-            if (!Connection.isOk(grant) && !code.equals("NOT_FOUND")) {
+            if (!Connection.isOk(grant)) {
                 tally.refused(recipe.label, code, grant.path("message").asText());
                 tally.failed(machine, recipe.label, grant);
             }
