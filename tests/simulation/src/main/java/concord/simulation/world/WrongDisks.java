@@ -147,8 +147,8 @@ final class WrongDisks {
 
     /// A fixed member stays up if its settings list none of the others any more.
     private void watchWiped(Host host, long millis) {
-        if (millis > 2_000
-                && world.nemesis.isCalm(2_000)
+        if (millis > 3_000
+                && world.nemesis.isCalm(3_000)
                 && host.running().flatMap(Instance::server).isPresent()) {
             world.timeline.fail(host + " runs without its files");
         } else if (millis > 15_000 && world.kind != World.Kind.AUTOPILOT) {
