@@ -230,7 +230,7 @@ final class Instance implements Observer {
     }
 
     void end(boolean isSilent) {
-        world.stirs();
+        world.noteDisruption();
         process.kill();
         world.network.detach(process, isSilent);
         host.instance = null;
@@ -250,7 +250,7 @@ final class Instance implements Observer {
     /// address that the leader cannot reach may stop a member.
     private void failed(String reason, Throwable cause) {
         world.timeline.note("stops: " + reason);
-        world.stirs();
+        world.noteDisruption();
         host.downUntil = World.now() + 1_000 * World.MILLI;
         if (world.fork.hasBegun()) {
             stop.complete(() -> {}); // no operator steps in

@@ -101,7 +101,7 @@ final class Nemesis {
 
     /// Clients seldom call at such a moment by themselves.
     void reached(Moment moment, Host host) {
-        world.stirs();
+        world.noteDisruption();
         world.open().filter(_ -> dice.oneIn(4)).forEach(Instance::prompt);
         if (World.now() < World.FAULTS_END
                 && moments.contains(moment)
@@ -205,7 +205,7 @@ final class Nemesis {
             return;
         }
         Fault fault = dice.oneOf(faults);
-        world.stirs();
+        world.noteDisruption();
         Host other = dice.oneOf(world.hosts);
         long millis =
                 switch (fault) {

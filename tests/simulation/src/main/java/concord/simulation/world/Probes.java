@@ -110,11 +110,11 @@ public final class Probes {
 
     public static void stepsDown() {
         Host.current().running().ifPresent(it -> it.believesToLead = false);
-        world().stirs();
+        world().noteDisruption();
     }
 
     public static void stands(RaftServer.Division server) {
-        world().stirs();
+        world().noteDisruption();
         world().era.raft.stands(server, Host.current().disk);
     }
 

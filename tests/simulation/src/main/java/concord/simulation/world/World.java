@@ -159,7 +159,7 @@ final class World {
                                 at.member()
                                         .ifPresent(member -> {
                                             timeline.note(what);
-                                            stirs();
+                                            noteDisruption();
                                             try {
                                                 command.accept(member);
                                                 timeline.note(what + ": done");
@@ -170,7 +170,7 @@ final class World {
     }
 
     /// Records an event that may delay calls, and that is no fault.
-    void stirs() {
+    void noteDisruption() {
         troubleNanos = now();
     }
 
