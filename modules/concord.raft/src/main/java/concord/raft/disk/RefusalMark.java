@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /// The file that keeps a data directory from being opened again. It holds the reason. It is empty
@@ -22,7 +23,12 @@ public record RefusalMark(Path root) {
     /// Sets the mark for a member that is about to stop, and logs a failure.
     public void setOrLog(String why) {
         try {
-            set(why);
+            try {
+                set(why);
+            } catch (IOException full) { // an empty file also fits on a full disk
+                Files.write(root.resolve(FILE), new byte[0], StandardOpenOption.CREATE);
+                Sync.force(root);
+            }
         } catch (IOException e) {
             QueuedLogger.named("concord.raft")
                     .log(
@@ -32,12 +38,11 @@ public record RefusalMark(Path root) {
         }
     }
 
-    /// Creates the mark and then writes the reason, since an empty file fits even on a full disk.
+    /// Sets the mark with its reason, or not at all.
     void set(String why) throws IOException {
         Path mark = root.resolve(FILE);
         if (!Files.exists(mark)) {
-            Files.createFile(mark);
-            Sync.force(root);
+
             DataDirectory.writeDurably(mark, why);
         }
     }

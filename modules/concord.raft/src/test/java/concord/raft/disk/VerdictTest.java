@@ -3,6 +3,7 @@ package concord.raft.disk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.Directories;
@@ -196,6 +197,17 @@ class VerdictTest {
             Files.write(root.resolve(file), new byte[0]);
             assertFalse(refusal(Purpose.AUTOPILOT).isDispensable(), file::toString);
         }
+    }
+
+    /// A directory in the way of the new file stands for a full disk.
+    @Test
+    void aFullDiskOnlyDelaysTheAutopilotButStillTakesAMark() throws IOException {
+        write("0-8/1+", 9, 1);
+        Files.createDirectory(root.resolve(RefusalMark.FILE + ".tmp"));
+        assertThrows(IOException.class, () -> SetAside.move(root, "its end is missing"));
+        assertTrue(refusal(Purpose.AUTOPILOT).isDispensable());
+        new RefusalMark(root).setOrLog(RepairAdvice.ONLY_COPY);
+        assertFalse(refusal(Purpose.AUTOPILOT).isDispensable());
     }
 
     @Tag("long")

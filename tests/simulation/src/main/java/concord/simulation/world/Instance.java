@@ -295,6 +295,7 @@ final class Instance implements Observer {
             }
         }
         if (world.kind != World.Kind.AUTOPILOT
+                || (host.wrong instanceof WrongDisk.Copy && reason.contains("could not store"))
                 || reason.contains("If so, " + RepairAdvice.ONLY_COPY)) {
             host.replaceDisk();
         } else if (!(host.wrong instanceof WrongDisk.Copy)) {
