@@ -125,9 +125,11 @@ public final class GroupCommitter {
 
     /// Submits the batches that are ready, unless another thread is already doing so.
     private void sendReady() {
-        while (submitter == null
-                && connection instanceof Connection to
-                && next() instanceof Batch next) {
+        for (Connection to = connection; to != null && submitter == null; to = connection) {
+            Batch next = next();
+            if (next == null) {
+                return;
+            }
             send(next, to);
         }
     }
