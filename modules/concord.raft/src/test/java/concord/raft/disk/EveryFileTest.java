@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,13 +83,16 @@ class EveryFileTest {
     }
 
     @Tag("long")
+    @Timeout(300)
     @Test
     void everyFaultOfOneFile() throws IOException {
         assertAll(Strike.all(whole, older).stream().map(it -> () -> check(List.of(it))));
     }
 
-    /// `-Dpairs=10000` tries all of them.
+    /// `VerdictTest` judges all pairs. To start a member on each, give `-Dpairs=10000` and disable
+    /// the timeouts.
     @Tag("long")
+    @Timeout(300)
     @Test
     void pairsOfFaults() throws IOException {
         List<List<Strike>> pairs = Strike.pairs(Strike.all(whole, older));

@@ -78,12 +78,11 @@ class SecondOwnerTest {
                             }
                         }) {
             var open =
-                    loader.loadClass(DataDirectory.class.getName())
-                            .getMethod("open", Path.class, String.class, String.class);
+                    loader.loadClass(DataDirectory.class.getName()).getMethod("lock", Path.class);
             Throwable refused =
                     assertThrows(
                                     InvocationTargetException.class,
-                                    () -> open.invoke(null, directory, "n1", "concord"))
+                                    () -> open.invoke(null, directory))
                             .getCause();
             assertTrue(String.valueOf(refused).contains("in this process"), "" + refused);
             assertTrue(isLocked());

@@ -24,6 +24,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -211,6 +212,7 @@ class VerdictTest {
     }
 
     @Tag("long")
+    @Timeout(300)
     @Test
     void afterAnyTwoFaultsAMemberHasAllThatItPromisedOrIsRefused() throws IOException {
         write("0-4/1 5-9/1+", 9, 1);
