@@ -133,6 +133,9 @@ public final class RaftEngineProvider implements EngineProvider {
             Settings fresh = OwnIdentity.complete(ClusterSecrets.read(settings), Optional.empty());
             return FreshStart.prepare(fresh, directory, state, refusal, surroundings);
         } catch (IOException | ConcordException e) {
+            if (e instanceof ConcordException.OpenFailed kept && refusal.equals(kept.getCause())) {
+                throw kept; // it says why the directory stays
+            }
             refusal.addSuppressed(e);
             return false;
         }

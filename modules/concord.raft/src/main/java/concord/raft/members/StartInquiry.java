@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 
@@ -67,24 +68,26 @@ public final class StartInquiry {
         staleCopies.judgeAtStart(
                 answers.values(),
                 stored.getLogEntryIndex(),
-                coversEveryMajority(stored.getCurrentPeers())
-                        && coversEveryMajority(stored.getPreviousPeers()));
+                coverEveryMajority(answers.values(), stored));
     }
 
     /// Whether each majority of the voters has a member that has answered, so that no commit is on
-    /// this member alone. This member does not listen yet, so two copies never count on each other.
-    private boolean coversEveryMajority(Collection<RaftPeer> voters) {
-        return 2
-                        * voters.stream()
-                                .flatMap(it -> Peer.of(it).stream())
-                                .filter(this::hasAnswered)
-                                .count()
-                >= voters.size();
+    /// the asking member alone. That does not listen yet, so two copies never count on each other.
+    public static boolean coverEveryMajority(
+            Collection<Handshake> answers, RaftConfiguration members) {
+        return Stream.of(members.getCurrentPeers(), members.getPreviousPeers())
+                .allMatch(voters -> 2 * countAnswers(answers, voters) >= voters.size());
     }
 
-    private boolean hasAnswered(Peer voter) {
-        return answers.values().stream()
-                .anyMatch(it -> it.node().equals(voter.id()) && voter.matches(it.directory()));
+    private static long countAnswers(Collection<Handshake> answers, Collection<RaftPeer> voters) {
+        return voters.stream()
+                .flatMap(it -> Peer.of(it).stream())
+                .filter(voter ->
+                        answers.stream()
+                                .anyMatch(it ->
+                                        it.node().equals(voter.id())
+                                                && voter.matches(it.directory())))
+                .count();
     }
 
     private void ask(Collection<Endpoint> places) {

@@ -8,8 +8,15 @@ import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DirectoryState;
+import concord.raft.disk.GroupState;
+import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SetAside;
+import concord.raft.members.StartInquiry;
 import concord.raft.message.ClusterId;
+import concord.raft.message.Handshake;
+import concord.raft.peer.Endpoint;
+import concord.raft.peer.Peer;
+import concord.raft.peer.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +27,8 @@ import java.util.List;
 ///
 /// A cluster of the same name that was recovered or formed anew may lack this member's writes, so
 /// only the cluster of its log counts, and only once that has committed as much as this member.
+/// Even then it may have another history, so enough of the voters in this member's own files must
+/// answer too.
 public final class FreshStart {
 
     /// Long enough for members that start together to elect a leader.
@@ -27,10 +36,11 @@ public final class FreshStart {
 
     private FreshStart() {}
 
-    /// Returns whether the files were set aside.
+    /// Sets the files aside, or returns false if the cluster has no majority.
     ///
     /// @param settings those of a new member
     /// @param state that of the directory, which the caller has locked
+    /// @throws ConcordException.OpenFailed if the files may be the only copy of a write
     public static boolean prepare(
             Settings settings,
             DataDirectory directory,
@@ -38,39 +48,72 @@ public final class FreshStart {
             ConcordException refusal,
             Surroundings surroundings)
             throws IOException {
+        String why = String.valueOf(refusal.getMessage());
+        List<GroupState> logs = GroupState.withEntries(state.root());
+        List<Handshake> answers = ask(settings, state, logs, why, surroundings);
+        if (!OtherMembers.haveMajority(answers)) {
+            return false;
+        } else if (!haveItsCommits(answers, logs)) {
+            throw new ConcordException.OpenFailed(
+                    why
+                            + ". The autopilot leaves this directory to you, since too few voters that it names have answered."
+                            + " Check whether several members were put back to an earlier state. If so, "
+                            + RepairAdvice.ONLY_COPY,
+                    refusal);
+        }
+        directory.requireLocked();
+        Path place = SetAside.move(state.root(), why);
+        QueuedLogger.named("concord.raft")
+                .log(
+                        System.Logger.Level.WARNING,
+                        "This member has set its files aside in {0}, and joins as a new member. Delete them once you know the cause: {1}",
+                        place,
+                        why);
+        return true;
+    }
+
+    private static List<Handshake> ask(
+            Settings settings,
+            DirectoryState state,
+            List<GroupState> logs,
+            String why,
+            Surroundings surroundings) {
         String name = settings.get(Settings.CLUSTER_NAME);
         List<String> own = state.logs().stream().map(ClusterId::toString).toList();
-        String why = String.valueOf(refusal.getMessage());
         Duration timeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
-        long limitNanos =
-                (timeout.isZero() || timeout.compareTo(LIMIT) > 0 ? LIMIT : timeout).toNanos();
+        Duration limit = timeout.isZero() || timeout.compareTo(LIMIT) > 0 ? LIMIT : timeout;
         long begun = System.nanoTime();
         Waiting waiting = new Waiting(Duration.ZERO);
-        boolean hasMajority =
-                new OtherMembers(settings, surroundings, List.of())
-                        .awaitMajority(
-                                it ->
-                                        it.name().equals(name)
-                                                && it.health().committed() >= state.committed()
-                                                && (own.isEmpty() || own.contains(it.cluster())),
-                                () -> {
-                                    waiting.say(
-                                            "Waiting for a majority of cluster "
-                                                    + name
-                                                    + ", to join it as a new member, since "
-                                                    + why);
-                                    return System.nanoTime() - begun < limitNanos;
-                                });
-        if (hasMajority) {
-            directory.requireLocked();
-            Path place = SetAside.move(state.root(), why);
-            QueuedLogger.named("concord.raft")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "This member has set its files aside in {0}, and joins as a new member. Delete them once you know the cause: {1}",
-                            place,
-                            why);
-        }
-        return hasMajority;
+        List<Endpoint> voters =
+                logs.stream()
+                        .flatMap(it -> it.lastKnownMembers().stream())
+                        .flatMap(it -> it.getAllPeers().stream())
+                        .flatMap(it -> Peer.of(it).stream())
+                        .map(Peer::address)
+                        .toList();
+        return new OtherMembers(settings, surroundings, voters)
+                .await(
+                        it ->
+                                it.name().equals(name)
+                                        && it.health().committed() >= state.committed()
+                                        && (own.isEmpty() || own.contains(it.cluster())),
+                        answers ->
+                                OtherMembers.haveMajority(answers) && haveItsCommits(answers, logs),
+                        () -> {
+                            waiting.say(
+                                    "Waiting for a majority of cluster "
+                                            + name
+                                            + ", to join it as a new member, since "
+                                            + why);
+                            return !Timing.isOver(begun, limit);
+                        });
+    }
+
+    private static boolean haveItsCommits(List<Handshake> answers, List<GroupState> logs) {
+        return logs.stream()
+                .allMatch(log ->
+                        log.lastKnownMembers()
+                                .filter(it -> StartInquiry.coverEveryMajority(answers, it))
+                                .isPresent());
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Value;
 import concord.raft.Directories;
+import concord.raft.disk.RepairAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,33 @@ class FreshStartTest {
             Files.delete(later.resolve("format"));
             assertThrows(CompletionException.class, () -> fleet.start("b"));
             assertFalse(Files.exists(later.resolve("aside")));
+        }
+    }
+
+    /// The other history has committed more, and none of its voters has the write.
+    @Test
+    void notForAnotherHistoryWhicheverFileIsDamaged() throws IOException {
+        try (Fleet fleet = new Fleet(directory).set("cluster.bootstrap-expect", "1")) {
+            fleet.start("a").stop("a");
+            Path data = fleet.directory("a");
+            Path common = Directories.copy(data, directory.resolve("common"));
+            fleet.start("a").get("a").store().put("only here", Value.of(1));
+            fleet.stop("a");
+            Path fork = Directories.copy(data, directory.resolve("fork"));
+            Directories.putBack(common, data);
+            fleet.set("cluster.leave-on-stop", "true").start("a").start("b").stop("a");
+            fleet.set("cluster.open-timeout", "1s").awaitRest(1);
+            for (int i = 0; i < 20; i++) {
+                fleet.get("b").store().put("key", Value.of(i));
+            }
+            for (Path file : Directories.files(fork)) {
+                if (file.toString().matches("format|cluster|identity|.*raft-meta(.conf)?")) {
+                    Directories.putBack(fork, data);
+                    Files.writeString(data.resolve(file), "garbled");
+                    assertFails(fleet, RepairAdvice.ONLY_COPY);
+                    assertFalse(Files.exists(data.resolve("aside")), file::toString);
+                }
+            }
         }
     }
 
