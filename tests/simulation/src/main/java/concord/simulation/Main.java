@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -85,6 +86,13 @@ public final class Main implements Callable<Integer> {
     private int tries = 50;
 
     @Option(
+            names = "--agents",
+            paramLabel = "DIR",
+            description =
+                    "Also write each mutant as the Java agent DIR/NUMBER.jar, for other tests.")
+    private Optional<Path> agents = Optional.empty();
+
+    @Option(
             names = "--timeline",
             description =
                     "Print the timeline of each seed, and not only that of the first failure.")
@@ -156,6 +164,12 @@ public final class Main implements Callable<Integer> {
         if (!mutants.byNumber().keySet().containsAll(numbers)) {
             err.println("--mutants must be from 1 to " + Mutants.all(sample).size() + ".");
             return CommandLine.ExitCode.USAGE;
+        }
+        if (agents.isPresent()) {
+            for (int number : numbers) {
+                mutants.writeAgent(
+                        number, Files.createDirectories(agents.get()).resolve(number + ".jar"));
+            }
         }
         Path patch = Files.createTempDirectory("concord-simulation");
         try {

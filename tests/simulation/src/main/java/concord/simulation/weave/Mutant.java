@@ -54,17 +54,15 @@ public record Mutant(String type, String method, int position, int line, Rule ru
         }
     }
 
-    private static final Hook IS_ON = Hook.of("weave/MutantSwitch.isOn");
-
     private static TypeKind result(InvokeInstruction call) {
         return TypeKind.from(call.typeSymbol().returnType());
     }
 
     /// Writes the changed instruction, to stand in front of the original.
     ///
-    /// @param number what the switch calls this mutant
+    /// @param isOn pushes whether the mutant is on
     /// @param end the place after the original
-    void write(CodeBuilder code, Instruction original, int number, Label end) {
+    void write(CodeBuilder code, Instruction original, Weaver.Code isOn, Label end) {
         Label unchanged = code.newLabel();
         String name = original.opcode().name();
         if (rule == Rule.MOVED_BOUNDARY) { // only equal operands reach it
@@ -73,7 +71,7 @@ public record Mutant(String type, String method, int position, int line, Rule ru
                             ? code.dup2().if_icmpne(unchanged)
                             : code.dup().ifne(unchanged);
         }
-        IS_ON.call(code.loadConstant(number));
+        isOn.accept(code);
         code.ifeq(unchanged);
         switch (original) {
             case BranchInstruction jump -> code.branch(jump.opcode(), end).goto_(jump.target());

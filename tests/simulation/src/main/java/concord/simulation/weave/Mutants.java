@@ -5,6 +5,7 @@ import static concord.simulation.weave.ProgramRules.RAFT;
 import static concord.simulation.weave.ProgramRules.RATIS;
 import static concord.simulation.weave.ProgramRules.SERVER;
 
+import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -19,13 +20,20 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LineNumber;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -58,6 +66,8 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                             SERVER,
                             "CommitHooks ConfigurationHooks DirectLog MemberHooks UpdaterHooks VoteHooks"),
                     Map.entry(RATIS + "server/raftlog/segmented/", "WorkerHooks"));
+
+    private static final Hook IS_ON = Hook.of("weave/MutantSwitch.isOn");
 
     /// All mutants, in the order that a seed gives them. A change of the code moves only the
     /// mutants of the changed methods.
@@ -162,6 +172,30 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
 
     /// Returns a class file with its mutants.
     byte[] weave(String type, byte[] original) {
+        return weave(type, original, number -> code -> IS_ON.call(code.loadConstant(number)));
+    }
+
+    /// Writes a Java agent that turns a mutant on, so that any test can try it.
+    public void writeAgent(int number, Path jar) throws IOException {
+        String type = Objects.requireNonNull(byNumber.get(number)).type();
+        byte[] mutated =
+                weave(
+                        type,
+                        Weaver.classFile(type).orElseThrow(),
+                        each -> code -> code.loadConstant(each == number ? 1 : 0));
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", MutantAgent.class.getName());
+        String agent = MutantAgent.class.getName().replace('.', '/');
+        try (var out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new JarEntry(agent + ".class"));
+            out.write(Weaver.classFile(agent).orElseThrow());
+            out.putNextEntry(new JarEntry(MutantAgent.CLASS_FILE));
+            out.write(mutated);
+        }
+    }
+
+    private byte[] weave(String type, byte[] original, IntFunction<Weaver.Code> isOn) {
         if (byNumber.values().stream().noneMatch(it -> it.type().equals(type))) {
             return original;
         }
@@ -172,7 +206,8 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                         MethodTransform mutation =
                                 (builder, element) -> {
                                     if (element instanceof CodeModel body) {
-                                        builder.withCode(it -> write(it, type, name(method), body));
+                                        builder.withCode(
+                                                it -> write(it, type, name(method), body, isOn));
                                     } else {
                                         builder.with(element);
                                     }
@@ -184,7 +219,12 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                 });
     }
 
-    private void write(CodeBuilder code, String type, String method, CodeModel body) {
+    private void write(
+            CodeBuilder code,
+            String type,
+            String method,
+            CodeModel body,
+            IntFunction<Weaver.Code> isOn) {
         int position = 0;
         for (CodeElement element : body) {
             if (!(element instanceof Instruction original)) {
@@ -197,7 +237,7 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                 if (mutant.position() == position
                         && mutant.type().equals(type)
                         && mutant.method().equals(method)) {
-                    mutant.write(code, original, it.getKey(), end);
+                    mutant.write(code, original, isOn.apply(it.getKey()), end);
                 }
             }
             code.with(original).labelBinding(end);
