@@ -91,7 +91,7 @@ public record DirectoryState(
     /// Whether any file beside the group shows that there have been other members.
     public boolean knowsOthers(String node) {
         return agreement().filter(it -> !it.others(node).isEmpty()).isPresent()
-                || identity.value().filter(Identity.Summary::hasMetOthers).isPresent();
+                || identity.value().filter(it -> !it.sightings().isEmpty()).isPresent();
     }
 
     /// Why the file `identity` is not that of this directory, if it is not.

@@ -8,14 +8,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -80,15 +78,6 @@ public record GroupState(
         boolean isSound() {
             return !isShort() && !(finding instanceof Finding.Damaged);
         }
-    }
-
-    /// Reads each group of a data directory that may hold entries, whatever its other files say.
-    public static List<GroupState> withEntries(Path root) throws IOException {
-        List<GroupState> all = new ArrayList<>();
-        for (ClusterId cluster : DataDirectory.groups(root)) {
-            all.add(read(cluster, DataDirectory.group(root, cluster)));
-        }
-        return all.stream().filter(it -> it.hasEntries() || !it.renamed.isEmpty()).toList();
     }
 
     static GroupState read(ClusterId cluster, Path path) throws IOException {
@@ -165,15 +154,6 @@ public record GroupState(
                 ? otherwise
                 : "To bring back its entries, "
                         + RepairAdvice.rename(renamed.firstKey(), renamed.firstEntry().getValue());
-    }
-
-    /// The newest configuration that can be read, even from damaged files.
-    public Optional<RaftConfiguration> lastKnownMembers() {
-        return Stream.concat(
-                        members.value().stream(),
-                        log.stream().flatMap(it -> it.configurations().stream()))
-                .max(Comparator.comparingLong(LogEntryProto::getIndex))
-                .map(LogProtoUtils::toRaftConfiguration);
     }
 
     boolean hasEntries() {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.UUID;
@@ -70,7 +71,11 @@ public final class Identity {
     }
 
     /// The part of the file that the [Verdict] needs.
-    record Summary(String directory, String cluster, DurableState promises, boolean hasMetOthers) {}
+    record Summary(
+            String directory,
+            String cluster,
+            DurableState promises,
+            Map<String, Sighting> sightings) {}
 
     static SmallFile<Summary> summary(Path root) throws IOException {
         Path path = root.resolve(FILE);
@@ -82,7 +87,7 @@ public final class Identity {
                             found.directory,
                             found.cluster,
                             found.promises,
-                            !found.sightings.isEmpty());
+                            Map.copyOf(found.sightings));
                 });
     }
 

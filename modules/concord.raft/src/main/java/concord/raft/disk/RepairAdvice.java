@@ -20,7 +20,7 @@ public final class RepairAdvice {
             "Move data.dir aside; by default it also holds the backups and the audit trail. In a"
                     + " cluster, remove this member (concord cluster remove), "
                     + REJOIN
-                    + ". It receives all data from the others. The autopilot does all that by"
+                    + ". It receives all data from the others. The autopilot usually does all that by"
                     + " itself while they have a majority, unless the cluster was recovered or formed anew.";
 
     public static final String REBUILD =

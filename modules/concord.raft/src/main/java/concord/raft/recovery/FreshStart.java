@@ -8,7 +8,7 @@ import concord.core.spi.Surroundings;
 import concord.raft.bootstrap.Waiting;
 import concord.raft.disk.DataDirectory;
 import concord.raft.disk.DirectoryState;
-import concord.raft.disk.GroupState;
+import concord.raft.disk.RefusedData;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.disk.SetAside;
 import concord.raft.members.StartInquiry;
@@ -26,9 +26,8 @@ import java.util.List;
 /// and so all data, the member sets its files aside and joins as a new one.
 ///
 /// A cluster of the same name that was recovered or formed anew may lack this member's writes, so
-/// only the cluster of its log counts, and only once that has committed as much as this member.
-/// Even then it may have another history, so enough of the voters in this member's own files must
-/// answer too.
+/// only the cluster of its log counts. That may still have another history, so enough of the voters
+/// in this member's own files must answer too.
 public final class FreshStart {
 
     /// Long enough for members that start together to elect a leader.
@@ -49,16 +48,17 @@ public final class FreshStart {
             Surroundings surroundings)
             throws IOException {
         String why = String.valueOf(refusal.getMessage());
-        List<GroupState> logs = GroupState.withEntries(state.root());
-        List<Handshake> answers = ask(settings, state, logs, why, surroundings);
+        RefusedData data = RefusedData.read(state);
+        List<Handshake> answers = ask(settings, data, why, surroundings);
         if (!OtherMembers.haveMajority(answers)) {
             return false;
-        } else if (!haveItsCommits(answers, logs)) {
+        } else if (!haveItsCommits(answers, data)) {
             throw new ConcordException.OpenFailed(
                     why
-                            + ". The autopilot leaves this directory to you, since too few voters that it names have answered."
+                            + ". The autopilot leaves this directory to you, since it cannot tell that running members have all its writes."
                             + " Check whether several members were put back to an earlier state. If so, "
-                            + RepairAdvice.ONLY_COPY,
+                            + RepairAdvice.ONLY_COPY
+                            + ". If not, move it aside",
                     refusal);
         }
         directory.requireLocked();
@@ -73,20 +73,15 @@ public final class FreshStart {
     }
 
     private static List<Handshake> ask(
-            Settings settings,
-            DirectoryState state,
-            List<GroupState> logs,
-            String why,
-            Surroundings surroundings) {
+            Settings settings, RefusedData data, String why, Surroundings surroundings) {
         String name = settings.get(Settings.CLUSTER_NAME);
-        List<String> own = state.logs().stream().map(ClusterId::toString).toList();
+        List<String> own = data.state().logs().stream().map(ClusterId::toString).toList();
         Duration timeout = settings.get(ClusterSettings.OPEN_TIMEOUT);
         Duration limit = timeout.isZero() || timeout.compareTo(LIMIT) > 0 ? LIMIT : timeout;
         long begun = System.nanoTime();
         Waiting waiting = new Waiting(Duration.ZERO);
         List<Endpoint> voters =
-                logs.stream()
-                        .flatMap(it -> it.lastKnownMembers().stream())
+                data.configurations().stream()
                         .flatMap(it -> it.getAllPeers().stream())
                         .flatMap(it -> Peer.of(it).stream())
                         .map(Peer::address)
@@ -95,10 +90,9 @@ public final class FreshStart {
                 .await(
                         it ->
                                 it.name().equals(name)
-                                        && it.health().committed() >= state.committed()
                                         && (own.isEmpty() || own.contains(it.cluster())),
                         answers ->
-                                OtherMembers.haveMajority(answers) && haveItsCommits(answers, logs),
+                                OtherMembers.haveMajority(answers) && haveItsCommits(answers, data),
                         () -> {
                             waiting.say(
                                     "Waiting for a majority of cluster "
@@ -109,11 +103,11 @@ public final class FreshStart {
                         });
     }
 
-    private static boolean haveItsCommits(List<Handshake> answers, List<GroupState> logs) {
-        return logs.stream()
-                .allMatch(log ->
-                        log.lastKnownMembers()
-                                .filter(it -> StartInquiry.coverEveryMajority(answers, it))
-                                .isPresent());
+    private static boolean haveItsCommits(List<Handshake> answers, RefusedData data) {
+        List<Handshake> reliable = answers.stream().filter(data::canRelyOn).toList();
+        return data.configurations().stream()
+                        .filter(it -> StartInquiry.coverEveryMajority(reliable, it))
+                        .count()
+                == data.logs().size();
     }
 }

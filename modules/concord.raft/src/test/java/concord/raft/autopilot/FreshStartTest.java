@@ -85,21 +85,17 @@ class FreshStartTest {
     }
 
     @Test
-    void notForAClusterThatLacksItsCommits() throws IOException {
+    void notForAnEarlierCopyOfItselfThatHasGoneOn() throws IOException {
         try (Fleet fleet = new Fleet(directory).set("cluster.bootstrap-expect", "1")) {
             fleet.start("a").stop("a");
             Path copy = Directories.copy(fleet.directory("a"), directory.resolve("copy"));
             fleet.start("a");
-            for (int i = 0; i < 100; i++) {
-                fleet.get("a").store().put("key", Value.of(i));
-            }
-            fleet.stop("a");
-            Path later = Directories.copy(fleet.directory("a"), fleet.directory("b"));
+            write(fleet, "a", 3);
+            fleet.copy("a", "b");
             Directories.putBack(copy, fleet.directory("a"));
-            fleet.start("a").set("cluster.open-timeout", "2s");
-            Files.delete(later.resolve("format"));
-            assertThrows(CompletionException.class, () -> fleet.start("b"));
-            assertFalse(Files.exists(later.resolve("aside")));
+            fleet.start("a");
+            write(fleet, "a", 20);
+            assertKeptWhicheverIsGarbled(fleet, "b", "format|identity");
         }
     }
 
@@ -115,18 +111,58 @@ class FreshStartTest {
             Path fork = Directories.copy(data, directory.resolve("fork"));
             Directories.putBack(common, data);
             fleet.set("cluster.leave-on-stop", "true").start("a").start("b").stop("a");
-            fleet.set("cluster.open-timeout", "1s").awaitRest(1);
-            for (int i = 0; i < 20; i++) {
-                fleet.get("b").store().put("key", Value.of(i));
+            fleet.awaitRest(1);
+            write(fleet, "b", 20);
+            Directories.putBack(fork, data);
+            assertKeptWhicheverIsGarbled(fleet, "a", "format|cluster|identity|.*raft-meta(.conf)?");
+        }
+    }
+
+    @Test
+    void notForVotersThatWerePutBack() throws IOException {
+        try (Fleet fleet = new Fleet(directory)) {
+            fleet.start("a", "b", "c").awaitRest(3);
+            fleet.stop("a", "b", "c");
+            for (String name : List.of("b", "c")) {
+                Directories.copy(fleet.directory(name), directory.resolve("copy-" + name));
             }
-            for (Path file : Directories.files(fork)) {
-                if (file.toString().matches("format|cluster|identity|.*raft-meta(.conf)?")) {
-                    Directories.putBack(fork, data);
-                    Files.writeString(data.resolve(file), "garbled");
-                    assertFails(fleet, RepairAdvice.ONLY_COPY);
-                    assertFalse(Files.exists(data.resolve("aside")), file::toString);
-                }
+            fleet.start("a", "b").start("c");
+            write(fleet, "a", 30);
+            fleet.stop("a", "b", "c");
+            for (String name : List.of("b", "c")) {
+                Directories.putBack(directory.resolve("copy-" + name), fleet.directory(name));
             }
+            fleet.start("b", "c");
+            assertKeptWhicheverIsGarbled(fleet, "a", "identity");
+            write(fleet, "b", 60);
+            assertKeptWhicheverIsGarbled(fleet, "a", "format");
+        }
+    }
+
+    private static void write(Fleet fleet, String name, int count) {
+        for (int i = 0; i < count; i++) {
+            fleet.get(name).store().put("key", Value.of(i));
+        }
+    }
+
+    private static void assertKeptWhicheverIsGarbled(Fleet fleet, String name, String pattern)
+            throws IOException {
+        Path data = fleet.set("cluster.open-timeout", "500ms").directory(name);
+        List<Path> files =
+                Directories.files(data).stream()
+                        .filter(it -> it.toString().matches(pattern))
+                        .map(data::resolve)
+                        .toList();
+        assertFalse(files.isEmpty());
+        for (Path file : files) {
+            byte[] intact = Files.readAllBytes(file);
+            Files.writeString(file, "garbled");
+            String reason =
+                    assertThrows(CompletionException.class, () -> fleet.start(name), file::toString)
+                            .toString();
+            assertTrue(reason.contains(RepairAdvice.ONLY_COPY), reason);
+            assertFalse(Files.exists(data.resolve("aside")), reason);
+            Files.write(file, intact);
         }
     }
 

@@ -143,7 +143,7 @@ public enum Bug {
             case FORK_AS_LAG ->
                     weaver.returns(
                             RAFT + "members/StaleCopyDetector.withRisk", code -> code.aload(1));
-            case HIDDEN_FORK -> pass(weaver, RAFT + "members/StartInquiry.coversEveryMajority");
+            case HIDDEN_FORK -> pass(weaver, RAFT + "members/StartInquiry.coverEveryMajority");
             case NO_OBJECTION ->
                     weaver.returns(
                             RAFT + "members/StaleCopyDetector.objection",
