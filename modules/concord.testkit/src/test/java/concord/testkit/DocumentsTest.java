@@ -26,6 +26,7 @@ class DocumentsTest {
                 "queries",
                 "watch",
                 "recipes",
+                "hazelcast",
                 "backup"
             })
     void theExamplesOfAPageDoWhatItSays(String page, @TempDir Path directory)
