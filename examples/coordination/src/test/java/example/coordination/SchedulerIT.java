@@ -30,7 +30,7 @@ class SchedulerIT {
     @Test
     void theReadmeQuotesTheProgram() throws IOException {
         Path source = Path.of("src/main/java/example/coordination/Scheduler.java");
-        String quoted = String.join("", block("Concord concord = Concord.open(settings);"));
+        String quoted = String.join("", block("String id = arguments[0];"));
 
         assertTrue(
                 Files.readString(source).replaceAll("\\s", "").contains(quoted.replace(" ", "")));
