@@ -1,5 +1,6 @@
 package concord.core.recipe;
 
+import static concord.core.Eventually.await;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,15 +95,7 @@ class ProgressTest {
     }
 
     private static <T> FutureTask<T> start(Callable<T> call) {
-        var task = new FutureTask<>(call);
-        Thread.startVirtualThread(task);
-        return task;
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(5);
-        }
+        return Caller.start(call).result();
     }
 
     private List<Entry> entries() {

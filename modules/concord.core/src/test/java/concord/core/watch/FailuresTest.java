@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Eventually;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /// A failure of one watch ends that watch. A failure of the thread of all watches stops the member.
 class FailuresTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static Watcher asleep(Store store) {
         Watcher watcher = store.watch(Watch.all());
@@ -38,8 +37,8 @@ class FailuresTest {
                     });
             long revision = member.store().put("key", Value.of(1)).revision();
 
-            assertEquals(revision, other.poll(PATIENCE).orElseThrow().revision());
-            assertThrows(ConcordException.Internal.class, () -> failing.poll(PATIENCE));
+            assertEquals(revision, other.poll(Eventually.LIMIT).orElseThrow().revision());
+            assertThrows(ConcordException.Internal.class, () -> failing.poll(Eventually.LIMIT));
             assertTrue(member.status().ready());
         }
     }
@@ -58,7 +57,7 @@ class FailuresTest {
             member.store().put("key", Value.of(1));
 
             var ended =
-                    assertThrows(ConcordException.Unavailable.class, () -> other.poll(PATIENCE));
+                    assertThrows(ConcordException.Unavailable.class, () -> other.poll(Eventually.LIMIT));
             assertFalse(member.status().ready());
             String why = member.status().problem().orElseThrow();
             assertTrue(why.contains("concord-hub has died (java.lang.LinkageError: planted)"), why);

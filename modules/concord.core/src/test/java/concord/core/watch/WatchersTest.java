@@ -52,9 +52,6 @@ class WatchersTest {
     private static final int KEYS = 12;
     private static final Duration PATIENCE = Duration.ofMillis(5);
 
-    /// The idle time after the last write that marks the end of a watch.
-    private static final Duration SILENCE = Duration.ofSeconds(1);
-
     /// The writer's record of a change.
     ///
     /// @param value null for a deletion
@@ -226,10 +223,8 @@ class WatchersTest {
         List<Changes> heard = new ArrayList<>();
         try (Watcher watcher = store.watch(watch)) {
             while (true) {
-                long end = last;
-                var changes = watcher.poll(end == Long.MAX_VALUE ? PATIENCE : SILENCE);
-                changes.ifPresent(heard::add);
-                if (changes.isEmpty() && end != Long.MAX_VALUE) {
+                watcher.poll(PATIENCE).ifPresent(heard::add);
+                if (watcher.passed() >= last) {
                     return new Heard(first, heard, 0);
                 }
                 if (slow && random.nextInt(20) == 0) {
