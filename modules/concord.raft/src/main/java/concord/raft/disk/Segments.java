@@ -78,7 +78,7 @@ public record Segments(Path directory, List<Segment> all) {
                 .toList();
     }
 
-    private static Stream<Segment> parse(Path path) {
+    static Stream<Segment> parse(Path path) {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) {
             return Stream.empty();
