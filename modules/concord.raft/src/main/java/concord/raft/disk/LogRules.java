@@ -6,10 +6,10 @@ import concord.raft.disk.Verdict.Refuse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -46,15 +46,17 @@ final class LogRules {
         return end(log);
     }
 
-    /// The end of the chain of segments. Of several, the most up-to-date wins, as in an election.
+    /// The end of the chain of segments, along which terms never decrease. Of several, the most
+    /// up-to-date wins, as in an election.
     private TermIndex end(List<Scanned> segments) {
-        Set<Long> joints = new HashSet<>();
+        Map<Long, Long> termBefore = new HashMap<>(Map.of(start + 1, group.start().getTerm()));
         TermIndex end = group.start();
         for (Scanned segment : segments) {
-            if (segment.next() > start + 1
-                    && (segment.first() <= start + 1 || joints.contains(segment.first()))) {
-                joints.add(segment.next());
-                if (end.getIndex() == start || segment.last().compareTo(end) > 0) {
+            long joint = Math.max(segment.first(), start + 1);
+            long term = segment.last().getTerm();
+            if (segment.next() > joint && term >= termBefore.getOrDefault(joint, Long.MAX_VALUE)) {
+                termBefore.merge(segment.next(), term, Math::min);
+                if (segment.last().compareTo(end) > 0) {
                     end = segment.last();
                 }
             }
@@ -117,13 +119,22 @@ final class LogRules {
                                 && it.last().getTerm() > segment.last().getTerm());
     }
 
-    /// Whether a segment is a copy, overlaps another, or is damaged. Damage may hide entries, so it
-    /// qualifies only if they are known to be elsewhere.
+    /// Whether a segment goes beyond the end of the log in an earlier term, as only the entries of
+    /// a deposed leader do.
+    private boolean isSuperseded(Scanned segment) {
+        TermIndex end = end();
+        return segment.next() > Math.max(segment.first(), end.getIndex() + 1)
+                && segment.last().getTerm() < end.getTerm();
+    }
+
+    /// Whether a segment is a copy, is superseded, overlaps another, or is damaged. Damage may hide
+    /// entries, so it qualifies only if they are known to be elsewhere.
     private boolean isInTheWay(Scanned segment, List<Scanned> others) {
         if (segment.name().isCopy()) {
             return true;
         } else if (segment.isSound()) {
-            return others.stream().anyMatch(it -> overlap(it, segment) || overlap(segment, it));
+            return isSuperseded(segment)
+                    || others.stream().anyMatch(it -> overlap(it, segment) || overlap(segment, it));
         } else if (!segment.name().isOpen()) {
             return segment.name().last() <= end().getIndex() && !isBeingTruncated(segment);
         }
@@ -146,7 +157,7 @@ final class LogRules {
             if (segment.first() > Math.max(next, start + 1)) {
                 return Optional.of(gap(Math.max(next, start + 1), segment));
             } else if (segment.finding() instanceof Finding.Damaged
-                    || (segment.isShort() && !isLast)) {
+                    || (segment.isShort() && (!isLast || isSuperseded(segment)))) {
                 return Optional.of(damaged(segment, RepairAdvice.recoverUpTo(segment.bytes())));
             } else if (segment.first() < next) {
                 return Optional.of(

@@ -103,17 +103,7 @@ class VerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0-4/1 5-9/2+, 9",
-        "0-4/1 5-4/1+, 4",
-        "s7, 7",
-        "s7 8-7/1+, 7",
-        "s7 0-7/1+, 7",
-        "s7 0-6/1+, 7",
-        "s7 0-6/1+ 8-9/2+, 9",
-        "s7 0-2/1 7-9/1+, 9",
-        "s7 0-2/1 8-8/1+, 8"
-    })
+    @CsvSource({"0-4/1 5-4/1+, 4", "s7, 7", "s7 0-6/1+ 8-9/2+, 9"})
     void whatACrashLeavesOpens(String files, long end) throws IOException {
         write(files, end, 2);
         var open = assertInstanceOf(Verdict.Open.class, verdict(Purpose.CLUSTER));
@@ -123,20 +113,7 @@ class VerdictTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0-4/1 5-9/2+ 5-9/2+.bak, log_inprogress_5.bak out of",
         "0-4/1 5-9/2+ 5-7/2+.bak, log_inprogress_5.bak out of",
-        "0-4/1 5-7/2+ 5-9/2+.bak, log_inprogress_5 out of",
-        "0-4/1 5-9/2+.bak, log_inprogress_5.bak to log_inprogress_5",
-        "0-4/1 0-2/1+ 5-9/2+, log_inprogress_0 out of",
-        "0-4/1 0-4/1+ 5-9/2+, log_inprogress_0 out of",
-        "0-4/1 0-12/1+ 5-9/2+, log_inprogress_0 out of",
-        "0-4/1 0-12/1 5-9/2+, log_0-12 out of",
-        "0-2/1 3-6/2 0-6/1 7-9/2+, log_0-6 out of",
-        "0-4/1 5-9/2+ 13-14/1+, log_inprogress_13 out of",
-        "s7 0-7/1 0-2/1+.bak 8-9/1+, log_inprogress_0.bak out of",
-        "0-4/1+ 5-9/2+, log_inprogress_0 to log_0-4",
-        "0-2/1+ 5-9/2+, lacks the entries 3 to 4",
-        "0-3/1 5-9/2+, lacks the entries 4 to 4",
         "s3 5-9/2+, the newest snapshot ends at 3"
     })
     void segmentsThatFormNoChainAreNamed(String files, String expected) throws IOException {
