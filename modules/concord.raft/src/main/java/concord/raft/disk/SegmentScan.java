@@ -99,8 +99,7 @@ final class SegmentScan {
         int offset = HEADER.length;
         if (lastNonZero < offset) {
             boolean partialHeader =
-                    lastNonZero < 0
-                            || Arrays.equals(bytes, 0, lastNonZero + 1, HEADER, 0, lastNonZero + 1);
+                    Arrays.equals(bytes, 0, lastNonZero + 1, HEADER, 0, lastNonZero + 1);
             return partialHeader ? new Finding.Whole() : new Finding.Damaged(0);
         }
         if (!Arrays.equals(bytes, 0, offset, HEADER, 0, offset)) {

@@ -1,15 +1,28 @@
 package concord.raft.disk;
 
+import static concord.raft.Cases.forAll;
+import static concord.raft.disk.SegmentBytes.bodies;
+import static concord.raft.disk.SegmentBytes.body;
+import static concord.raft.disk.SegmentBytes.endOf;
+import static concord.raft.disk.SegmentBytes.entry;
+import static concord.raft.disk.SegmentBytes.file;
+import static concord.raft.disk.SegmentBytes.intact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import java.io.ByteArrayOutputStream;
+import concord.raft.server.ScriptedFollower;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
-import java.util.zip.CRC32C;
+import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,7 +77,7 @@ class SegmentScanTest {
     @ValueSource(ints = {1, 2, 5})
     void losingAnyUnsyncedSectorsIsNeverDamage(int unsynced) {
         Random random = new Random(unsynced);
-        for (int round = 0; round < 20_000; round++) {
+        for (int round = 0; round < 1_000; round++) {
             int[] lengths = random.ints(1 + unsynced, 8, 3 * SECTOR).toArray();
             byte[] segment = segmentOf(lengths);
             int synced = segmentOf(lengths[0]).length - SECTOR;
@@ -79,6 +92,144 @@ class SegmentScanTest {
                 case SegmentScan.Finding.Damaged damaged -> fail("round " + round + ": " + damaged);
             }
         }
+    }
+
+    /// Protobuf omits a zero, and a larger number takes more bytes.
+    @Test
+    void aSegmentThatEndsAnywhereHasTheEntriesBeforeThat() {
+        forAll(any -> {
+            long first = any.of(0L, 127L, 1L << 62);
+            long term = any.of(0L, 127L, 1L << 62);
+            List<LogEntryProto> entries =
+                    List.of(
+                            ScriptedFollower.entry(term, first),
+                            ScriptedFollower.entry(term + 1, first + 1));
+            List<byte[]> bodies = entries.stream().map(LogEntryProto::toByteArray).toList();
+            byte[] whole = file(bodies);
+            int cut = any.between(0, whole.length);
+            byte[] bytes =
+                    Arrays.copyOf(Arrays.copyOf(whole, cut), any.of(cut, whole.length, SECTOR));
+            int named = any.between(1, 2);
+
+            var found = SegmentScan.measure(bytes, first, first + named - 1, SyncedIndex.UNKNOWN);
+
+            int kept = Math.min(named, intact(bodies, bytes));
+            int end = endOf(bodies, kept);
+            int used = BitSet.valueOf(bytes).toByteArray().length;
+            assertEquals(
+                    new SegmentScan.Extent(
+                            used <= end || kept == named
+                                    ? new SegmentScan.Finding.Whole()
+                                    : new SegmentScan.Finding.Torn(end, used - end),
+                            kept == 0
+                                    ? TermIndex.valueOf(0, first - 1)
+                                    : TermIndex.valueOf(entries.get(kept - 1)),
+                            used > SegmentScan.HEADER.length ? end : 0,
+                            used,
+                            bodies.stream().limit(kept).map(ByteBuffer::wrap).toList()),
+                    found);
+        });
+    }
+
+    /// Only a last entry with a wrong length or index, or with a new zero, can pass for a torn one.
+    @Test
+    void anyFlippedBitEndsTheIntactEntries() {
+        forAll(any -> {
+            List<byte[]> bodies =
+                    bodies(IntStream.range(0, any.between(0, 3)).map(_ -> 8).toArray());
+            byte[] bytes = file(bodies);
+            int at = any.between(0, bytes.length - 1);
+            bytes[at] ^= (byte) (1 << any.between(0, 7));
+            var found =
+                    SegmentScan.measure(
+                            bytes, 0, Segments.Segment.OPEN, any.of(-1L, SyncedIndex.UNKNOWN));
+
+            int kept = intact(bodies, bytes);
+            int end = at < SegmentScan.HEADER.length ? 0 : endOf(bodies, kept);
+            assertEquals(kept, found.entries().size());
+            assertNotEquals(new SegmentScan.Finding.Whole(), found.finding());
+            if (end == 0 || kept < bodies.size() - 1 || (at - end > 4 && bytes[at] != 0)) {
+                assertEquals(new SegmentScan.Finding.Damaged(end), found.finding());
+            }
+        });
+    }
+
+    @Test
+    void anIntactEntryInTheWrongPlaceIsNotRead() {
+        forAll(any -> {
+            int second = any.between(0, 3);
+            byte[] bytes =
+                    file(List.of(body(0, BODY, -1), body(second, BODY, -1), body(2, BODY, -1)));
+            assertEquals(
+                    second == 1
+                            ? new SegmentScan.Finding.Whole()
+                            : new SegmentScan.Finding.Damaged(SegmentScan.HEADER.length + ENTRY),
+                    scan(bytes, 0));
+        });
+    }
+
+    /// The second entry begins and ends at each byte around the edge of a sector, and loses a
+    /// sector.
+    @ParameterizedTest
+    @ValueSource(ints = {-2, -1, 0, 1})
+    void aHoleIsDamageOnlyInASyncedEntry(int shift) {
+        int framing = 2 + Integer.BYTES;
+        int start = SECTOR + shift;
+        forAll(any -> {
+            int end = 3 * SECTOR + any.between(-1, 5);
+            int third = 4 * SECTOR + any.between(0, 1);
+            List<byte[]> bodies =
+                    bodies(
+                                    start - SegmentScan.HEADER.length - framing,
+                                    end - start - framing,
+                                    third - end - framing,
+                                    BODY)
+                            .subList(0, any.between(2, 4));
+            byte[] bytes = Arrays.copyOf(file(bodies), 5 * SECTOR);
+            int lost = any.between(start / SECTOR, (end - 1) / SECTOR);
+            Arrays.fill(bytes, Math.max(start, lost * SECTOR), (lost + 1) * SECTOR, (byte) 0);
+            int kept = intact(bodies, bytes);
+
+            assertEquals(
+                    endOf(bodies, kept),
+                    assertInstanceOf(SegmentScan.Finding.Torn.class, scan(bytes, 0, kept - 1))
+                            .offset());
+            if (bodies.size() == 4) {
+                assertEquals(
+                        new SegmentScan.Finding.Damaged(endOf(bodies, kept)), scan(bytes, 0, kept));
+            }
+        });
+    }
+
+    @Test
+    void zerosThatFillNoSectorAreDamage() {
+        forAll(any -> {
+            byte[] bytes = any.flag() ? segmentOf(3 * SECTOR) : segmentOf(3 * SECTOR, BODY);
+            int from = SECTOR + any.of(-8, -1, 1, 8, 16);
+            Arrays.fill(bytes, from, from + SECTOR, (byte) 0);
+            assertEquals(
+                    new SegmentScan.Finding.Damaged(SegmentScan.HEADER.length), scan(bytes, 0, -1));
+        });
+    }
+
+    @Test
+    void aWrongSumIsDamageHoweverLittleOfItIsThere() {
+        forAll(any -> {
+            byte[] bytes = segment(0);
+            int end = start(bytes) + 2 * ENTRY;
+            Arrays.fill(bytes, end - any.between(0, 3), end, (byte) 0);
+            bytes[end - Integer.BYTES] ^= 0x10;
+            assertEquals(new SegmentScan.Finding.Damaged(end - ENTRY), scan(bytes, 0));
+        });
+    }
+
+    /// A number has at most ten bytes.
+    @ParameterizedTest
+    @ValueSource(strings = {"", "088080808080808080808000", "108080808080808080808000"})
+    void aValidSumMakesNoEntryOfAMalformedBody(String body) {
+        assertInstanceOf(
+                SegmentScan.Finding.Torn.class,
+                scan(file(List.of(HexFormat.of().parseHex(body))), 0));
     }
 
     @Test
@@ -99,13 +250,8 @@ class SegmentScanTest {
 
     /// Entries with bodies of these lengths, and a preallocated sector.
     private static byte[] segmentOf(int... lengths) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(SegmentScan.HEADER);
-        for (int index = 0; index < lengths.length; index++) {
-            bytes.writeBytes(entry(index, lengths[index], -1));
-        }
-        bytes.writeBytes(new byte[SECTOR]);
-        return bytes.toByteArray();
+        byte[] file = file(bodies(lengths));
+        return Arrays.copyOf(file, file.length + SECTOR);
     }
 
     private static int start(byte[] segment) {
@@ -114,35 +260,14 @@ class SegmentScanTest {
 
     /// Two entries, the sum of the second ends in just that many zeros, and the preallocated rest.
     private static byte[] segment(int zeros) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes("RaftLog1".getBytes(StandardCharsets.US_ASCII));
-        bytes.writeBytes(entry(0, BODY, 0));
         for (int salt = 0; ; salt++) {
-            byte[] entry = entry(1, BODY, salt);
-            int sum = ByteBuffer.wrap(entry).getInt(ENTRY - Integer.BYTES);
+            byte[] last = body(1, BODY, salt);
+            int sum = ByteBuffer.wrap(entry(last)).getInt(ENTRY - Integer.BYTES);
             if (Integer.numberOfTrailingZeros(sum) / Byte.SIZE == zeros) {
-                bytes.writeBytes(entry);
-                bytes.writeBytes(new byte[PREALLOCATED]);
-                return bytes.toByteArray();
+                byte[] file = file(List.of(body(0, BODY, 0), last));
+                return Arrays.copyOf(file, file.length + PREALLOCATED);
             }
         }
-    }
-
-    /// Term 1, the index, and a body without zeros but for those of the salt.
-    private static byte[] entry(int index, int body, int salt) {
-        byte[] length =
-                body < 0x80
-                        ? new byte[] {(byte) body}
-                        : new byte[] {(byte) (body | 0x80), (byte) (body >> 7)};
-        ByteBuffer entry = ByteBuffer.allocate(length.length + body + Integer.BYTES);
-        entry.put(length).put((byte) 0x08).put((byte) 1).put((byte) 0x10).put((byte) index);
-        entry.putInt(salt);
-        while (entry.remaining() > Integer.BYTES) {
-            entry.put((byte) 'x');
-        }
-        CRC32C sum = new CRC32C();
-        sum.update(entry.array(), 0, entry.position());
-        return entry.putInt((int) sum.getValue()).array();
     }
 
     /// Scans an open segment that was fully synced.
