@@ -136,7 +136,10 @@ public final class DiskGuard {
         long reserve = space.reserveBytes();
         boolean isTime =
                 usable - next < reserve - reserve / 4 && log > Math.max(MIN_LOG_BYTES, next / 4);
-        boolean mayHelp = usable < reserve && log > 0 && System.nanoTime() - nextTry >= 0;
+        boolean mayHelp =
+                usable < reserve
+                        && snapshots.uncoveredBytes() > 0
+                        && System.nanoTime() - nextTry >= 0;
         if (isTime || mayHelp) {
             takeSnapshot.run();
             nextTry = System.nanoTime() + Math.max(TRY_EVERY_NANOS, 10 * snapshots.lastNanos());

@@ -57,6 +57,7 @@ public final class Snapshots {
     private volatile Path log = Path.of("");
     private volatile long keepBytes;
     private volatile long logBytes;
+    private volatile long failedBytes;
     private volatile long lastBytes;
     private volatile long lastNanos;
     private volatile boolean writing;
@@ -135,8 +136,13 @@ public final class Snapshots {
         if (snapshot.at().getIndex() > durableIndex) {
             files.tell(snapshot, sum);
             lastBytes = Files.size(snapshot.path());
+            failedBytes = 0;
             durableIndex = snapshot.at().getIndex();
         }
+    }
+
+    private synchronized void failed(long coveredBytes) {
+        failedBytes += coveredBytes;
     }
 
     /// Whether there is a snapshot that was not loaded yet.
@@ -169,7 +175,9 @@ public final class Snapshots {
     /// before it. That much log can accumulate while a follower receives a snapshot, and purging it
     /// would force the follower to fetch the next one.
     private long keepBytes() throws IOException {
-        return keepBytes == 0 || space.isShort() ? 0 : logBytes + Math.max(keepBytes, lastBytes);
+        return keepBytes == 0 || space.isShort()
+                ? 0
+                : uncoveredBytes() + Math.max(keepBytes, lastBytes);
     }
 
     /// The index of the last snapshot that is durable, or Ratis' invalid index.
@@ -177,7 +185,13 @@ public final class Snapshots {
         return durableIndex;
     }
 
-    /// The size of the log since the last snapshot.
+    /// Like [#logBytes], but with the log that failed snapshots have left.
+    long uncoveredBytes() {
+        return failedBytes + logBytes;
+    }
+
+    /// The size of the log since a snapshot was last begun, so that one which fails is not repeated
+    /// at once.
     long logBytes() {
         return logBytes;
     }
@@ -210,16 +224,17 @@ public final class Snapshots {
     public void make(TermIndex at) {
         if (!writing && !writer.isShutdown()) {
             Image image = machine.capture();
+            long covered = logBytes;
             logBytes = 0;
             writing = true;
-            writer.execute(() -> write(image, at));
+            writer.execute(() -> write(image, at, covered));
         }
     }
 
     /// Writes a final snapshot if `minLogBytes` of log have accumulated and there is space,
     /// cancelling it after `limit`. Call only after applying has stopped.
     public void finish(@Nullable TermIndex at, long minLogBytes, Duration limit) {
-        if (at != null && logBytes >= minLogBytes && hasRoom()) {
+        if (at != null && uncoveredBytes() >= minLogBytes && hasRoom()) {
             make(at);
         }
         writer.shutdown();
@@ -252,13 +267,13 @@ public final class Snapshots {
 
     private boolean hasRoom() {
         try {
-            return space.has(Math.max(logBytes, lastBytes));
+            return space.has(Math.max(uncoveredBytes(), lastBytes));
         } catch (IOException e) {
             return false;
         }
     }
 
-    private void write(Image image, TermIndex at) {
+    private void write(Image image, TermIndex at, long coveredBytes) {
         long start = System.nanoTime();
         Path file = files.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
         try (image) {
@@ -275,6 +290,7 @@ public final class Snapshots {
             if (cancelled) {
                 LOG.log(System.Logger.Level.DEBUG, "the snapshot was cancelled", e);
             } else {
+                failed(coveredBytes);
                 observer.on(new Event.SnapshotFailed(at.getIndex(), e));
             }
         } finally {
