@@ -148,8 +148,8 @@ public final class MembershipController implements AutoCloseable {
 
     /// Takes one of the due steps at random, so that one which keeps failing holds up no other.
     private void reconcile(RaftConfiguration settled, ObservationBuilder observer) {
-        List<Planner.Step> due = planner.plan(observer.observe(settled));
         try {
+            List<Planner.Step> due = planner.plan(observer.observe(settled));
             if (!due.isEmpty()) {
                 apply(settled, due.get(ThreadLocalRandom.current().nextInt(due.size())));
             }

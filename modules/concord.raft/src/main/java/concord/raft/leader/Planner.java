@@ -89,7 +89,7 @@ record Planner(boolean autopilot, int voters) {
     static Peer newcomer(Message.Add add, Membership before) {
         Peer peer =
                 new Peer(add.id(), Endpoint.parse("the address of the new member", add.address()));
-        if (!isAdmitted(peer, before)) {
+        if (!isAdmitted(peer, before) || add.id().equals(add.replaces())) {
             requireNew(add.id(), before);
         }
         requireRoom(before.voters(), add.replaces());
@@ -113,7 +113,6 @@ record Planner(boolean autopilot, int voters) {
         }
         Membership next = before;
         if (!isAdmitted(peer, before)) {
-            requireNew(add.id(), before);
             next = before.withLearner(peer.toRaftPeer()).with(new Seat(0, peer.id(), "", true));
         }
         if (atOnce) {
@@ -198,7 +197,9 @@ record Planner(boolean autopilot, int voters) {
         if (replaced.equals(seen.leader())) {
             return Optional.of(new Resign(before.voters()));
         }
-        Membership rest = before.find(replaced).isPresent() ? without(replaced, before) : before;
+        // A leader of 0.4.0 may have stored a learner as its own predecessor.
+        boolean isReplacing = !replaced.equals(seat.name()) && before.find(replaced).isPresent();
+        Membership rest = isReplacing ? without(replaced, before) : before;
         return rest.voters().size() < Cluster.MAX_MEMBERS
                 ? Optional.of(
                         new Reconfigure(

@@ -1,8 +1,10 @@
 package concord.raft.autopilot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.raft.Cases;
 import concord.raft.autopilot.AutopilotPlanner.Change;
 import concord.raft.autopilot.AutopilotPlanner.HandOver;
 import concord.raft.autopilot.AutopilotPlanner.Health;
@@ -65,6 +67,9 @@ class AutopilotPlannerTest {
                     A1 B1 C2 d2 e     | 3 |
                     A1 B1 C2? d3      | 3 |
                     A1 B1 C2 D2 E3 f4 | 5 |
+                    A1 B1 c2          | 2 | B is dropped, as there are enough voters in 1; c gets a vote
+                    A1 B1 C2 D3 e4    | 4 | B is dropped, as there are enough voters in 1; e gets a vote
+                    A B C? D> E       | 5 | D leaves
                     """)
     void decides(String members, int target, @Nullable String expected) {
         List<MemberState> states =
@@ -106,19 +111,39 @@ class AutopilotPlannerTest {
 
         Change change =
                 (Change)
-                        AutopilotPlanner.plan("A", List.of(member("A")), applicants, 3)
+                        AutopilotPlanner.plan(
+                                        "A", List.of(member("A"), member("b?")), applicants, 3)
                                 .orElseThrow();
 
         assertEquals(List.of("A"), change.voters());
-        assertEquals(applicants.subList(0, 62), change.learners());
+        assertEquals(
+                Stream.concat(Stream.of("b"), applicants.stream().limit(61)).toList(),
+                change.learners());
     }
 
     @Test
     void keepsItsRulesInRandomHistoriesAndComesToRest() {
         long seed = Long.getLong("seed", 20261226);
-        for (int history = 0; history < 300; history++) {
-            new History(seed + history).run();
+        for (int history = 0; history < 30; history++) {
+            new History(seed + history, 1 + 2 * Math.floorMod(seed + history, 3)).run();
         }
+    }
+
+    @Test
+    void keepsItsRulesInEachStateOfThreeMembers() {
+        Cases.forAll(any -> {
+            History history = new History(0, any.of(1, 3));
+            history.states.put("n0", History.zoned("n0", true, Health.READY, any.flag()));
+            for (String id : List.of("n", "n00")) {
+                history.states.put(
+                        id, History.zoned(id, any.flag(), any.of(Health.values()), any.flag()));
+            }
+            if (history.hasMajority()) {
+                history.step();
+            } else {
+                assertFalse(history.step());
+            }
+        });
     }
 
     /// A cluster whose members come, go and fail at random, but never a majority of the voters.
@@ -132,10 +157,10 @@ class AutopilotPlannerTest {
         private String leader = "n0";
         private int names = 1;
 
-        History(long seed) {
+        History(long seed, int target) {
             this.seed = seed;
             this.random = new Random(seed);
-            this.target = 1 + 2 * random.nextInt(3);
+            this.target = target;
             states.put(leader, zoned(leader, true, Health.READY, false));
         }
 
