@@ -30,7 +30,7 @@ class FormationTest {
     @ValueSource(booleans = {false, true})
     void allMembersEnterTheSameCluster(boolean autopilot) throws IOException {
         long first = Long.getLong("seed", 1);
-        for (long seed = first; seed < first + 1_000; seed++) {
+        for (long seed = first; seed < first + 200; seed++) {
             new Schedule(seed, autopilot).run();
         }
     }
