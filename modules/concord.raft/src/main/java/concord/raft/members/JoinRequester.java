@@ -194,10 +194,10 @@ public final class JoinRequester {
         }
     }
 
-    /// A member without the autopilot does not know the request.
+    /// A leader without the autopilot answers with a failure.
     private static JoinReply asJoinReply(Reply reply) {
-        if (reply instanceof Reply.Failed) {
-            return new JoinReply(JoinState.REFUSED, "the leader does not have cluster.autopilot");
+        if (reply instanceof Reply.Failed failed) {
+            return new JoinReply(JoinState.REFUSED, "on the leader, " + failed.message());
         }
         return reply instanceof JoinReply given ? given : JoinReply.of(JoinState.ASK_LEADER);
     }
