@@ -103,6 +103,20 @@ class ParticipantTest implements Participant.Disk {
     }
 
     @Test
+    void aProposalIsStoredBeforeItIsSentAndWithdrawnForAnotherCluster() throws IOException {
+        Participant participant = start(rules(2, false), null);
+        var idle = new Handshake("n11", "test", "", "", List.of(HIGH), -1);
+        assertEquals(
+                Optional.of(new Formation.Propose(OWN, List.of(HIGH))),
+                participant.step(
+                        participant.state(), found("", List.of(idle)), Duration.ZERO, "c"));
+        assertEquals(OWN, stored);
+        step(participant, 1, member(LOW, "cc"));
+        assertNull(stored);
+        assertEquals(Map.of(HIGH, new Message.Withdraw(OWN)), sent);
+    }
+
+    @Test
     void theFirstOfAWithdrawalAndACommitWins() {
         forAll(any -> {
             Participant participant = start(rules(2, false), FOUNDER);
