@@ -40,6 +40,25 @@
 
   <build>
     <plugins>
+      <!-- The model of the store is among core's tests, which are neither packaged nor always built. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${maven.multiModuleProjectDirectory}/modules/concord.core/src/test/java</root>
+              </compileSourceRoots>
+              <includes>
+                <include>concord/simulation/**/*.java</include>
+                <include>concord/core/model/*.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Copies the class path to target/modules. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

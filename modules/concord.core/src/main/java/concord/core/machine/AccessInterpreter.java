@@ -10,12 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /// Applies token and role commands.
-///
-/// The limits are constants, because differing settings would make members diverge.
 final class AccessInterpreter {
 
-    private static final int TOKENS_MAX = 10_000;
-    private static final int ROLES_MAX = 1_000;
+    
 
     private final State state;
 
@@ -58,8 +55,9 @@ final class AccessInterpreter {
         if (table.token(create.hash().id()).isPresent()) {
             return conflict("a token with this secret already exists");
         }
-        if (table.tokens().size() >= TOKENS_MAX) {
-            return conflict("there are " + TOKENS_MAX + " tokens, the most allowed: revoke some");
+        int most = state.bounds.tokens();
+ if (table.tokens().size() >= most) {
+            return conflict("there are " + most + " tokens, the most allowed: revoke some");
         }
         long now = state.progress.time();
         Token token =
@@ -77,8 +75,9 @@ final class AccessInterpreter {
 
     private Reply put(AccessTable table, AccessRole role) {
         AccessRole known = table.ownRoles().get(role.name());
-        if (known == null && table.ownRoles().size() >= ROLES_MAX) {
-            return conflict("there are " + ROLES_MAX + " roles, the most allowed: remove some");
+        int most = state.bounds.roles();
+ if (known == null && table.ownRoles().size() >= most) {
+            return conflict("there are " + most + " roles, the most allowed: remove some");
         }
         if (!role.equals(known)) {
             commit(table.with(role));

@@ -9,8 +9,10 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,11 @@ public final class AttributeTable {
     /// Returns an attribute, or [Attribute#UNSET].
     public Attribute get(String name) {
         return byName.getOrDefault(name, Attribute.UNSET);
+    }
+
+    /// All attributes by name.
+    public SortedMap<String, Attribute> all() {
+        return Collections.unmodifiableSortedMap(byName);
     }
 
     /// Returns whether any attribute requires credentials of network clients.

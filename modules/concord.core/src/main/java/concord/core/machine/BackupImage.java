@@ -40,7 +40,7 @@ public final class BackupImage implements AutoCloseable {
                         piece(state.leases),
                         piece(state.answers),
                         piece(state.indexes),
-                        piece(new Sessions()),
+                        piece(new Sessions(state.bounds)),
                         piece(state.access),
                         piece(new Staging()),
                         piece(state.attributes));

@@ -26,7 +26,7 @@ public final class BackupSurvey implements SnapshotSection {
     /// No store reaches a higher revision, and no key a higher version.
     private static final long REVISION_MAX = 1L << 53;
 
-    private final State state = new State();
+    private final State state = new State(StateBounds.released());
     private final ToLongBiFunction<StoredKey, Version> measure;
     private long bytes;
 

@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// them.
 final class Expiry {
 
-    /// The most expired keys that one log entry removes. The others stay hidden until a later
-    /// entry, so that mass expiry does not stall writes.
-    static final int EXPIRED_PER_ENTRY = 1_000;
+    
 
     private final State state;
     private final Writer writer;
@@ -26,7 +24,7 @@ final class Expiry {
         long time = state.progress.time();
         state.access.expire(time);
         state.staging.expire(time);
-        int budget = EXPIRED_PER_ENTRY;
+        int budget = state.bounds.expiredPerEntry();
         for (Leases.Held lease = state.leases.due(time);
                 lease != null && budget > 0;
                 lease = state.leases.due(time)) {
@@ -41,7 +39,7 @@ final class Expiry {
             writer.remove(chain, true);
         }
         writer.commit();
-        state.indexes.build(state.entries, state.isBounded());
+        state.indexes.build(state.entries, state.bounds.backfill(), state.isBounded());
     }
 
     /// The lease, unless it has expired. An expired lease that is still stored is removed here.

@@ -19,7 +19,7 @@ import java.time.Duration;
 /// all that needs a clock is left to the first log entry: see [State#enter].
 public final class FirstState {
 
-    private final State state = new State();
+    private final State state = new State(StateBounds.released());
     private final long maxBytes;
 
     /// @param maxBytes the memory that the state may take

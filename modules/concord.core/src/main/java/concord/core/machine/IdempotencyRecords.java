@@ -29,14 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The replies of transactions with an idempotency key, used to deduplicate retries. They are
 /// replicated state, so they survive restarts and leader changes.
-///
-/// The limits are constants, because differing settings would make members diverge.
 final class IdempotencyRecords implements SnapshotSection {
 
-    private static final int MAX_ANSWERS = 100_000;
-    private static final long MAX_BYTES = 64L << 20;
-    private static final int LARGE_BYTES = 1 << 20;
-    private static final long MAX_AGE_MILLIS = 15 * 60 * 1_000L;
+    
     private static final int FINGERPRINT_BYTES = 32;
 
     /// The estimated memory overhead per record.
@@ -67,7 +62,12 @@ final class IdempotencyRecords implements SnapshotSection {
     }
 
     private final LinkedHashMap<String, Answer> answers = new LinkedHashMap<>();
+    private final StateBounds.Records bounds;
     private long bytes;
+
+    IdempotencyRecords(StateBounds bounds) {
+        this.bounds = bounds.records();
+    }
 
     /// Estimates the memory used by all records.
     long heldBytes() {
@@ -95,7 +95,7 @@ final class IdempotencyRecords implements SnapshotSection {
     /// Records a reply and evicts the oldest beyond the limits. A large reply would evict many
     /// others, so only the fact of its execution is kept.
     void add(String key, Command command, Reply reply, long time) {
-        Reply kept = Codec.length(reply) > LARGE_BYTES ? onlyThatItWas(key, reply) : reply;
+        Reply kept = Codec.length(reply) > bounds.replyBytes() ? onlyThatItWas(key, reply) : reply;
         ByteBuffer encoded = ByteBuffer.allocate(Codec.length(kept));
         Codec.write(encoded, kept);
         add(new Answer(key, time, fingerprint(inflated(command)), encoded.array()));
@@ -144,9 +144,9 @@ final class IdempotencyRecords implements SnapshotSection {
         Iterator<Answer> oldest = answers.values().iterator();
         while (oldest.hasNext()) {
             Answer answer = oldest.next();
-            if (answers.size() <= MAX_ANSWERS
-                    && bytes <= MAX_BYTES
-                    && answer.time > time - MAX_AGE_MILLIS) {
+            if (answers.size() <= bounds.count()
+                    && bytes <= bounds.bytes()
+                    && answer.time > time - bounds.ageMillis()) {
                 return;
             }
             bytes -= answer.bytes();

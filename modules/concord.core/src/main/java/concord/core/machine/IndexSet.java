@@ -29,11 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// entries.
 final class IndexSet implements SnapshotSection {
 
-    /// The number of keys backfilled per log entry.
-    private static final int BUILT_PER_ENTRY = 1_000;
-
-    /// From command format 6, a batch also ends after values of this length.
-    private static final long BUILT_BYTES_PER_ENTRY = 1 << 20;
+    
 
     private final ConcurrentSkipListMap<String, SecondaryIndex> indexes =
             new ConcurrentSkipListMap<>();
@@ -130,20 +126,20 @@ final class IndexSet implements SnapshotSection {
     }
 
     /// Backfills the next batch of keys into incomplete indexes.
-    void build(Entries entries, boolean bounded) {
+    void build(Entries entries, StateBounds.Backfill batch, boolean bounded) {
         if (!building) {
             return;
         }
         building = false;
         for (SecondaryIndex index : all) {
             if (!index.isComplete()) {
-                build(index, entries, bounded ? BUILT_BYTES_PER_ENTRY : Long.MAX_VALUE);
+                build(index, entries, batch.keys(), bounded ? batch.bytes() : Long.MAX_VALUE);
                 building |= !index.isComplete();
             }
         }
     }
 
-    private static void build(SecondaryIndex index, Entries entries, long maxBytes) {
+    private static void build(SecondaryIndex index, Entries entries, int maxKeys, long maxBytes) {
         Iterator<Chain> chains = entries.ascending(index.built());
         int count = 0;
         long bytes = 0;
@@ -155,7 +151,7 @@ final class IndexSet implements SnapshotSection {
                 index.built(chain.key());
                 // A batch begins with the last key of the one before, so it must pass that.
                 bytes += count == 0 ? 0 : chain.head().valueLength();
-                if (++count == BUILT_PER_ENTRY || bytes > maxBytes) {
+                if (++count == maxKeys || bytes > maxBytes) {
                     return;
                 }
             }

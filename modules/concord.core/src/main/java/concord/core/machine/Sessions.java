@@ -15,17 +15,20 @@ import java.util.Optional;
 
 /// Deduplicates log entries by each member's session. Duplicate and out-of-order entries have no
 /// effect. Members send entries in sequence, so one number per member suffices.
-///
-/// The limit is a constant, because differing settings would make members diverge. It far exceeds
-/// the size of any cluster.
 final class Sessions implements SnapshotSection {
 
-    private static final int MAX_NODES = 1_000;
+    
 
     private record Last(long session, long sequence) {}
 
     /// Ordered from least to most recently active.
     private final LinkedHashMap<String, Last> nodes = new LinkedHashMap<>();
+
+    private final int maxNodes;
+
+    Sessions(StateBounds bounds) {
+        this.maxNodes = bounds.sessions();
+    }
 
     /// Records an entry if it is the next in its session.
     ///
@@ -41,7 +44,7 @@ final class Sessions implements SnapshotSection {
         }
         nodes.remove(origin.node());
         nodes.put(origin.node(), new Last(origin.session(), origin.sequence()));
-        if (nodes.size() > MAX_NODES) {
+        if (nodes.size() > maxNodes) {
             Iterator<String> oldest = nodes.keySet().iterator();
             oldest.next();
             oldest.remove();

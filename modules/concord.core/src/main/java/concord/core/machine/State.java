@@ -20,13 +20,14 @@ final class State {
     /// The remaining work budget of the command in progress.
     final CostBudget budget = CostBudget.unlimited();
 
+    final StateBounds bounds;
     final Progress progress = new Progress();
     final IndexSet indexes = new IndexSet();
     final Entries entries = new Entries(indexes);
     final History history = new History();
     final Leases leases = new Leases();
-    final IdempotencyRecords answers = new IdempotencyRecords();
-    Sessions sessions = new Sessions();
+    final IdempotencyRecords answers;
+    Sessions sessions;
     final AccessList access = new AccessList();
     final Staging staging = new Staging();
     final Attributes attributes = new Attributes();
@@ -40,6 +41,12 @@ final class State {
 
     /// The state to continue with: this one, or the result of a restore.
     State successor = this;
+
+    State(StateBounds bounds) {
+        this.bounds = bounds;
+        this.answers = new IdempotencyRecords(bounds);
+        this.sessions = new Sessions(bounds);
+    }
 
     /// Whether the bounds of command format 6 apply. Earlier entries are applied as they were.
     boolean isBounded() {
@@ -108,7 +115,7 @@ final class State {
     /// continue in a [NewHistory]. Keys and leases keep the TTL that remained when the backup was
     /// taken.
     State restored(FileReader file) throws IOException {
-        State fresh = new State();
+        State fresh = new State(bounds);
         file.read(image -> SnapshotFormat.read(image, fresh.parts(), format));
         fresh.format = format;
         if (fresh.history.floor() != fresh.progress.revision() || !fresh.staging.isEmpty()) {

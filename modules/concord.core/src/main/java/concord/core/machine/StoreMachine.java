@@ -71,11 +71,25 @@ public final class StoreMachine implements Machine {
             long heldBytes,
             long expiredKeys) {}
 
-    private volatile Published published = publish(new State());
+    private volatile Published published;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /// Backups that wait for the next entry.
     private final Queue<CompletableFuture<BackupImage>> backups = new ConcurrentLinkedQueue<>();
+
+    /// An empty store.
+    public StoreMachine() {
+        this(StateBounds.released());
+    }
+
+    StoreMachine(StateBounds bounds) {
+        published = publish(new State(bounds));
+    }
+
+    /// The bounds of its state; on any thread.
+    public StateBounds bounds() {
+        return published.state.bounds;
+    }
 
     /// Captures the state after the next entry; thread-safe. The caller closes the image. A
     /// cancelled future retains nothing.
@@ -409,7 +423,7 @@ public final class StoreMachine implements Machine {
 
     @Override
     public Position restore(InputStream image) throws IOException {
-        State fresh = new State();
+        State fresh = new State(bounds());
         fresh.format = SnapshotFormat.read(image, fresh.parts());
         try {
             fresh.derive();
@@ -436,6 +450,6 @@ public final class StoreMachine implements Machine {
 
     @Override
     public void release() {
-        published = publish(new State());
+        published = publish(new State(bounds()));
     }
 }

@@ -67,7 +67,7 @@ class IdempotencyRecordsTest {
     void theRecordsOfAnOlderStateAreFound() throws Exception {
         Command command = proposed(TEXT.deflated(6));
         Reply reply = new Reply.ToTransact(new TxnResult(true, 1, List.of()));
-        IdempotencyRecords answers = new IdempotencyRecords();
+        IdempotencyRecords answers = new IdempotencyRecords(StateBounds.released());
         answers.load(
                 new DataInputStream(
                         new ByteArrayInputStream(
@@ -81,7 +81,7 @@ class IdempotencyRecordsTest {
     @Test
     void theFingerprintIsOfTheCommandAsItWasAskedFor() throws Exception {
         Reply reply = new Reply.ToTransact(new TxnResult(true, 1, List.of()));
-        IdempotencyRecords answers = new IdempotencyRecords();
+        IdempotencyRecords answers = new IdempotencyRecords(StateBounds.released());
         answers.add("name", proposed(TEXT.deflated(6)), reply, 0);
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         answers.capture().writeTo(new DataOutputStream(saved));
@@ -151,7 +151,7 @@ class IdempotencyRecordsTest {
         driver.ride(new Command.Write(Put.of("large", Value.raw(new byte[1 << 20]))));
         var read = (Reply.ToTransact) driver.ride(new Command.Transact(Txn.of(Get.of("large"))));
         Reply large = new Reply.ToTransact(new TxnResult(succeeded, 2, read.result().results()));
-        IdempotencyRecords records = new IdempotencyRecords();
+        IdempotencyRecords records = new IdempotencyRecords(StateBounds.released());
         records.add("name", proposed(TEXT), large, 0);
         assertEquals(
                 new Reply.Refused(

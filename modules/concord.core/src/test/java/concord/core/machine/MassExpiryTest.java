@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 /// More keys that are due at once than one log entry removes: those that wait are as good as gone.
 class MassExpiryTest {
 
-    private static final int KEYS = 2 * Expiry.EXPIRED_PER_ENTRY + 500;
+    private static final int PER_ENTRY = StateBounds.released().expiredPerEntry();
+    private static final int KEYS = 2 * PER_ENTRY + 500;
     private static final long DUE = 1_000;
 
     private final StoreMachine machine = new StoreMachine();
@@ -63,7 +64,7 @@ class MassExpiryTest {
 
     @Test
     void oneEntryRemovesSoManyAndAsksForAnother() {
-        assertEquals(KEYS + 1 - Expiry.EXPIRED_PER_ENTRY, machine.counts().keys());
+        assertEquals(KEYS + 1 - PER_ENTRY, machine.counts().keys());
         assertEquals(OptionalLong.empty(), machine.visibleKeys());
         assertTrue(machine.nextDeadlineMillis() <= DUE);
         apply(DUE, new Command.Tick(0));
@@ -109,7 +110,7 @@ class MassExpiryTest {
         long lease = 0;
         for (int i = 0; i < 3; i++) {
             lease = ((Reply.Leased) apply(DUE, new Command.Grant(DUE))).lease().id();
-            for (int k = 0; k < Expiry.EXPIRED_PER_ENTRY; k++) {
+            for (int k = 0; k < PER_ENTRY; k++) {
                 Put put = Put.of("leased/%d/%05d".formatted(i, k), Value.of(k));
                 apply(DUE, new Command.Write(put.lease(lease)));
             }
@@ -123,7 +124,7 @@ class MassExpiryTest {
         apply(DUE, new Command.Tick(0));
         long last = leaseKeys();
         apply(2 * DUE, new Command.Tick(0));
-        assertEquals(1 + 2 * Expiry.EXPIRED_PER_ENTRY, machine.counts().keys());
+        assertEquals(1 + 2 * PER_ENTRY, machine.counts().keys());
         assertEquals(List.of(), machine.leases());
         assertEquals(Optional.empty(), machine.lease(last));
         assertTrue(machine.nextDeadlineMillis() <= 2 * DUE);

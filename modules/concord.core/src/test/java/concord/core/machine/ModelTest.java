@@ -1,156 +1,70 @@
 package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import concord.core.Change;
-import concord.core.Changes;
-import concord.core.ConcordException;
-import concord.core.Index;
-import concord.core.Key;
-import concord.core.Lease;
-import concord.core.Page;
-import concord.core.Query;
-import concord.core.Range;
+import concord.core.Put;
+import concord.core.Txn;
 import concord.core.Value;
-import concord.core.Watch;
 import concord.core.command.Command;
-import concord.core.command.Reply;
-import concord.core.property.RandomCommands;
 import concord.core.property.Seeds;
 import concord.core.spi.Image;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// The machine against the [Model]: every reply, every entry, every range of every revision, and
-/// every change that a watch receives.
+/// The machine against the [Model]: every reply, every state, and reads of every kind.
 class ModelTest {
 
+    @ParameterizedTest
+    @EnumSource
+    void everyReplyEveryStateAndEveryReadIsTheModels(RandomLog.Theme theme) {
+        Seeds.each(16, random -> play(new RandomLog(random, theme)));
+    }
+
+    private static void play(RandomLog log) throws IOException {
+        ModelCheck check = new ModelCheck(log.machine);
+        // The versions that an image keeps in memory must not be visible.
+        Image held = log.machine.capture();
+        for (int i = 0; i < 70; i++) {
+            check.apply(log.next());
+            check.read(log.commands, log.choose);
+            if (log.choose.oneIn(8)) {
+                held.close();
+                held = log.machine.capture();
+            }
+            if (log.choose.oneIn(40)) {
+                log.machine.restore(new ByteArrayInputStream(Images.snapshot(log.machine)));
+            }
+        }
+        held.close();
+        check.apply(log.nextAfter(0, new Command.Tick(0)));
+        assertEquals(log.machine.heldBytes(Long.MAX_VALUE), log.machine.heldBytes(log.machine.historyBytes()), "no compacted revision outlasts its readers");
+    }
+
     @Test
-    void everyReplyEveryEntryAndEveryRevisionIsTheModels() {
-        Seeds.each(
-                30,
-                random -> {
-                    RandomCommands commands = new RandomCommands(random, 12);
-                    Driver driver = new Driver();
-                    Model model = new Model();
-                    List<Image> held = new ArrayList<>();
-                    for (int step = 0; step < 600; step++) {
-                        Command command = commands.next();
-                        assertEquals(
-                                model.apply(command, driver.nextTime()),
-                                withoutWords(driver.ride(command)),
-                                command::toString);
-                        compare(model, driver.machine, commands, random);
-                        // Versions that images keep alive must not be visible.
-                        if (random.nextInt(25) == 0) {
-                            held.add(driver.machine.capture());
-                        }
-                        if (!held.isEmpty() && random.nextInt(25) == 0) {
-                            held.remove(random.nextInt(held.size())).close();
-                        }
-                        if (random.nextInt(100) == 0) {
-                            driver = Driver.restored(driver.image());
-                            compare(model, driver.machine, commands, random);
-                        }
-                    }
-                    held.forEach(Image::close);
-                });
-    }
-
-    /// The words of a failed condition are the machine's own affair.
-    private static Reply withoutWords(Reply reply) {
-        return reply instanceof Reply.Refused(Reply.Reason reason, _)
-                        && reason == Reply.Reason.CONDITION_FAILED
-                ? new Reply.Refused(reason, "")
-                : reply;
-    }
-
-    private static void compare(
-            Model model, StoreMachine machine, RandomCommands commands, RandomGenerator random) {
-        assertEquals(model.counts(), machine.counts());
-        for (Key key : commands.keys()) {
-            assertEquals(model.get(key), machine.get(key), key::toString);
+    void recordsAreEvictedExactlyAtEachBound() {
+        for (int bound = 1; bound < 140; bound++) {
+            retry(new StateBounds.Records(100, bound, 1_000, 100));
         }
-        assertEquals(model.leases(), machine.leases());
-        for (Lease lease : model.leases()) {
-            assertEquals(model.keysOf(lease.id()), machine.keysOf(lease.id()));
+        for (int bound = 1; bound < 40; bound++) {
+            retry(new StateBounds.Records(100, 1_000, bound, 100));
         }
-        assertEquals(model.indexes(), machine.indexes());
-        try (View view = machine.view(OptionalLong.empty())) {
-            Query query = commands.query();
-            assertEquals(model.query(query), view.page(query), query::toString);
-            for (Index index : model.indexes()) {
-                Value value = commands.scalar();
-                assertEquals(
-                        model.lookup(index, value),
-                        Driver.all(view.cursor(index.name(), value, value)),
-                        () -> index + " of " + value);
-            }
-        }
-        compare(model, machine, commands.range());
-        assertEquals(model.floor(), machine.oldestRevision());
-        long revision = random.nextLong(model.floor(), model.revision() + 1);
-        compare(model, machine, commands.range().at(revision));
-        compareChanges(model, machine, commands.keys(), random);
-        compare(model, machine, Range.all().at(revision));
-        if (model.floor() > 0) {
-            var refused =
-                    assertThrows(
-                            ConcordException.Compacted.class,
-                            () -> machine.view(OptionalLong.of(model.floor() - 1)));
-            assertEquals(model.floor(), refused.oldestRevision());
+        for (int bound = 1; bound < 4; bound++) {
+            retry(new StateBounds.Records(bound, 1_000, 1_000, 100));
+            retry(new StateBounds.Records(100, 1_000, 1_000, bound));
         }
     }
 
-    /// Compares the changes that a watch between two keys receives for one revision.
-    private static void compareChanges(
-            Model model, StoreMachine machine, List<Key> keys, RandomGenerator random) {
-        Key from = keys.get(random.nextInt(keys.size()));
-        Key to = keys.get(random.nextInt(keys.size()));
-        if (from.compareTo(to) > 0) {
-            Key greater = from;
-            from = to;
-            to = greater;
-        }
-        ChangeFilter filter = ChangeFilter.of(Watch.range(Range.closed(from, to)));
-        if (model.floor() < model.revision()) {
-            long revision = random.nextLong(model.floor() + 1, model.revision() + 1);
-            assertEquals(
-                    model.changes(revision, from, to), sorted(machine.changes(revision, filter)));
-        }
-        if (model.floor() > 0) {
-            var refused =
-                    assertThrows(
-                            ConcordException.Compacted.class,
-                            () -> machine.changes(model.floor(), filter));
-            assertEquals(model.floor() + 1, refused.oldestRevision());
-        }
-    }
-
-    private static @Nullable Changes sorted(@Nullable Changes changes) {
-        return changes == null
-                ? null
-                : new Changes(
-                        changes.revision(),
-                        changes.time(),
-                        changes.changes().stream()
-                                .sorted(Comparator.comparing(Change::key))
-                                .toList());
-    }
-
-    private static void compare(Model model, StoreMachine machine, Range range) {
-        Page expected = model.page(range);
-        try (View view = machine.view(range.revision())) {
-            assertEquals(expected, view.page(range), range::toString);
-            if (range.limit().isEmpty()) {
-                assertEquals(expected.entries().size(), view.count(range), range::toString);
-            }
+    private static void retry(StateBounds.Records records) {
+        var bounds = new StateBounds(1, 1, 1, 1, records, StateBounds.released().backfill());
+        ModelCheck check = new ModelCheck(new StoreMachine(bounds));
+        List<String> keys = List.of("a", "é", "b", "b", "é", "a");
+        for (int i = 0; i < keys.size(); i++) {
+            Txn txn = Txn.of(Put.of("key", Value.of(1))).once(keys.get(i));
+            check.apply(new LogEntry(i, i, new Command.Transact(txn)));
         }
     }
 }

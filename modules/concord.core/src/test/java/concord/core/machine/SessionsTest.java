@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /// An entry of a session takes effect once, and in its turn.
 class SessionsTest {
 
-    private final Sessions sessions = new Sessions();
+    private final Sessions sessions = new Sessions(StateBounds.released());
 
     private boolean admit(String node, long session, long sequence) {
         return sessions.admit(new Origin(node, session, sequence));

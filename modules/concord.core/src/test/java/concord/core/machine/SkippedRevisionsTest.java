@@ -26,7 +26,7 @@ class SkippedRevisionsTest {
 
     /// An empty store at a revision.
     private static byte[] image(long revision) throws IOException {
-        State state = new State();
+        State state = new State(StateBounds.released());
         state.progress.goOn(new Position(1, 1, 0), revision);
         state.history.start(revision, 0);
         List<SnapshotFormat.Piece> pieces =

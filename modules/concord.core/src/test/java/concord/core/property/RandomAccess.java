@@ -1,27 +1,28 @@
 package concord.core.property;
 
+import concord.core.Key;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
+import concord.core.auth.Token;
 import concord.core.command.AccessCommand;
 import concord.core.command.Command;
 import concord.core.value.TokenHash;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Generates commands on few tokens and roles, so that they collide.
 public final class RandomAccess {
 
-    private static final int SECRETS = 12;
-    private static final List<String> OWN = List.of("a", "b", "c");
-    private static final List<Permission> PERMISSIONS = List.of(Permission.values());
+    private static final int SECRETS = 6;
+    private static final List<String> OWN = List.of("a", "a.", "Admin", "a".repeat(63));
 
-    private final RandomGenerator random;
+    private final Choices choose;
 
     /// Commands that a source of randomness chooses.
     public RandomAccess(RandomGenerator random) {
-        this.random = random;
+        this.choose = new Choices(random);
     }
 
     /// One of each that leaves something behind.
@@ -41,38 +42,33 @@ public final class RandomAccess {
 
     /// So many commands.
     public List<Command> list(int count) {
-        List<Command> commands = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            commands.add(next());
-        }
-        return commands;
+        return Stream.generate(this::next).limit(count).toList();
     }
 
-    private Command next() {
-        TokenHash hash = TokenHash.of("" + random.nextInt(SECRETS));
-        String role = OWN.get(random.nextInt(OWN.size()));
-        return switch (random.nextInt(6)) {
-            case 0, 1 ->
+    public Command next() {
+        TokenHash hash = TokenHash.of("" + choose.below(SECRETS));
+        return switch (choose.below(7)) {
+            case 0, 1, 2 ->
                     new AccessCommand.CreateToken(
-                            "token",
+                            choose.name(Token.NAME_MAX_BYTES),
                             hash,
-                            random.nextBoolean() ? List.of(role) : List.of("editor", role),
-                            random.nextBoolean() ? 0 : random.nextInt(1, 500),
-                            random.nextBoolean());
-            case 2 -> new AccessCommand.RevokeToken(hash.id());
-            case 3 -> new AccessCommand.DropRole(role);
-            default ->
-                    new AccessCommand.PutRole(
-                            new AccessRole(
-                                    role,
-                                    List.of(
-                                            random.nextBoolean()
-                                                    ? Grant.onAll(permission())
-                                                    : Grant.onPrefix("p/", permission()))));
+                            Stream.generate(this::role).limit(choose.oneOf(1, 2)).distinct().toList(),
+                            choose.oneIn(2) ? 0 : choose.ttlMillis(),
+                            choose.oneIn(4));
+            case 3 -> new AccessCommand.RevokeToken(hash.id());
+            case 4 -> new AccessCommand.DropRole(role());
+            default -> {
+                int grants = choose.oneIn(20) ? AccessRole.GRANTS_MAX : choose.oneOf(1, 2);
+                yield new AccessCommand.PutRole(new AccessRole(choose.oneOf(OWN), Stream.generate(this::grant).limit(grants).toList()));
+            }
         };
     }
 
-    private Permission permission() {
-        return PERMISSIONS.get(random.nextInt(PERMISSIONS.size()));
+    private String role() {
+        return choose.oneIn(3) ? choose.oneOf(AccessRole.BUILT_IN).name() : choose.oneOf(OWN);
+    }
+
+    private Grant grant() {
+        return Grant.onPrefix(choose.oneIn(3) ? "" : choose.name(Key.MAX_BYTES), choose.oneOf(Permission.values()), choose.oneOf(Permission.values()));
     }
 }

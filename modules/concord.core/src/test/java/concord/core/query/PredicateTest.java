@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.ConcordException;
 import concord.core.Predicate;
 import concord.core.Value;
-import concord.core.property.RandomCommands;
+import concord.core.property.Choices;
+import concord.core.property.RandomValues;
 import concord.core.property.Seeds;
 import concord.core.value.StoredValue;
 import java.util.List;
@@ -106,7 +107,7 @@ class PredicateTest {
         Seeds.each(
                 300,
                 random -> {
-                    Predicate predicate = new RandomCommands(random, 3).predicate(4);
+                    Predicate predicate = new RandomValues(new Choices(random)).predicate(4);
                     assertEquals(predicate, Predicate.parse(predicate.toJson()));
                 });
     }

@@ -5,11 +5,11 @@ import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.machine.StoreMachine;
+import concord.core.model.FirstReplies;
+import concord.core.model.Model;
+import concord.core.model.Revisions;
+import concord.core.model.State;
 import concord.core.spi.Position;
-import concord.simulation.model.FirstReplies;
-import concord.simulation.model.Model;
-import concord.simulation.model.Revisions;
-import concord.simulation.model.State;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,12 +106,7 @@ public final class Replay {
         }
 
         public void answers(Command command, Reply reply) {
-            current.add(
-                    new Step(
-                            command,
-                            reply instanceof Reply.Refused(var reason, _)
-                                    ? Model.refused(reason)
-                                    : reply));
+            current.add(new Step(command, Model.comparable(reply)));
         }
 
         public void ends() {
@@ -139,12 +134,19 @@ public final class Replay {
 
         /// After a restore, the model goes on from the state that the member has.
         private void advance() {
-            Model model = new Model(newest(), at.logTimeMillis(), revisions, firstReplies);
+            Model model =
+                    new Model(
+                            newest(),
+                            at.logTimeMillis(),
+                            machine.bounds(),
+                            revisions,
+                            firstReplies);
             for (Step step : current) {
                 if (!isReplaced) {
                     require(step, model.apply(step.command, step.reply));
                 } else if (step.command instanceof Command.Transact(Txn txn)) {
-                    firstReplies.add(txn, Instant.ofEpochMilli(at.logTimeMillis()), step.reply);
+                    Instant now = Instant.ofEpochMilli(machine.timeMillis());
+                    firstReplies.once(txn, now, machine.bounds(), step.reply, step::reply);
                 }
                 isReplaced |=
                         step.command instanceof RestoreCommand.Commit
@@ -176,7 +178,7 @@ public final class Replay {
         /// Requires it to have the state of the model.
         public void compare() {
             State expected = states.get(at.index());
-            if (expected != null && !expected.equals(State.of(machine))) {
+            if (expected != null && !expected.visible().equals(State.of(machine))) {
                 timeline.fail(
                         "a member has a wrong state after entry %d:\n%s\nThe model has %s"
                                 .formatted(at.index(), State.of(machine), expected));

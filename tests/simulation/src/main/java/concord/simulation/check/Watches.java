@@ -4,7 +4,7 @@ import concord.core.Change;
 import concord.core.Changes;
 import concord.core.Watch;
 import concord.core.Watcher;
-import concord.simulation.model.Revisions;
+import concord.core.model.Revisions;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -22,8 +22,7 @@ public final class ProgramLoader extends ClassLoader {
         boolean isSimulator = name.startsWith("concord.simulation.");
         boolean isOwn =
                 isSimulator
-                        ? name.matches(
-                                "concord\\.simulation\\.(check|client|disk|model|net|world)\\..*")
+                        ? name.matches("concord\\.simulation\\.(check|client|disk|net|world)\\..*")
                         : name.startsWith("concord.") || name.startsWith("org.apache.ratis.");
         if (!isOwn) {
             return super.loadClass(name, resolve);
@@ -37,7 +36,11 @@ public final class ProgramLoader extends ClassLoader {
                 mutants.weave(
                         type,
                         Weaver.classFile(type).orElseThrow(() -> new ClassNotFoundException(name)));
-        boolean isPure = isSimulator || name.contains(".proto.") || name.contains(".protobuf.");
+        boolean isPure =
+                isSimulator
+                        || name.startsWith("concord.core.model.")
+                        || name.contains(".proto.")
+                        || name.contains(".protobuf.");
         byte[] bytes = isPure ? original : weaver.weave(original).orElse(original);
         return defineClass(name, bytes, 0, bytes.length);
     }

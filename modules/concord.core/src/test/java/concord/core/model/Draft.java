@@ -1,7 +1,9 @@
-package concord.simulation.model;
+package concord.core.model;
 
 import concord.core.Amend;
 import concord.core.Condition;
+import concord.core.CountedPage;
+import concord.core.CountedRange;
 import concord.core.Delete;
 import concord.core.DeleteRange;
 import concord.core.Deleted;
@@ -22,29 +24,32 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
 import concord.core.Written;
+import concord.core.command.Reply;
 import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Executes one transaction on a copy of the keys.
 final class Draft {
 
-    /// The leases that its puts have named.
-    final Set<Long> leases = new TreeSet<>();
+    
 
     private final Keys before;
     private final Instant now;
     private final NavigableMap<Key, Entry> entries;
+    private final Revisions revisions;
     private long revision;
+    private boolean amendsNothing;
 
-    Draft(Keys before, Instant now) {
+    Draft(Keys before, Instant now, Revisions revisions) {
+ this.revisions = revisions;
         this.before = before;
         this.now = now;
         this.entries = new TreeMap<>(before.entries());
@@ -55,14 +60,40 @@ final class Draft {
         return new Keys(revision, entries);
     }
 
-    TxnResult execute(Txn txn) {
-        return withRevision(branch(txn));
+    /// The operations that will run, in their order.
+    Stream<Operation> steps(Operation operation) {
+        return operation instanceof Txn txn
+                ? (succeeds(txn) ? txn.success() : txn.failure()).stream().flatMap(this::steps)
+                : Stream.of(operation);
     }
 
-    /// Compares see the state before the first operation.
+    /// The refusal of a step that reads a revision which the store does not have.
+    static Optional<Reply> unreadable(Operation step, long floor, long newest) {
+        long asked = step instanceof CountedRange(Range range) ? range.revision().orElse(newest) : newest;
+        if (asked > newest) {
+            return Optional.of(Model.invalid("revision is " + asked + "; the newest is " + newest));
+        }
+        return asked < floor ? Optional.of(new Reply.TooOld(asked, floor)) : Optional.empty();
+    }
+
+    Reply execute(Txn txn) {
+        TxnResult result = withRevision(branch(txn));
+        return amendsNothing ? Model.missing("key to amend") : new Reply.ToTransact(result);
+    }
+
+    /// Compares see the state before the first operation. An empty range is like an absent key.
+    private boolean succeeds(Txn txn) {
+        return txn.compares().stream()
+                .allMatch(compare -> {
+                    List<Entry> tested = before.all(compare.range());
+                    return tested.isEmpty()
+                            ? holds(compare.condition(), Optional.empty())
+                            : tested.stream().allMatch(it -> holds(compare.condition(), Optional.of(it)));
+                });
+    }
+
     private TxnResult branch(Txn txn) {
-        boolean holds =
-                txn.compares().stream().allMatch(it -> holds(it.condition(), before.get(it.key())));
+        boolean holds = succeeds(txn);
         List<Operation> operations = holds ? txn.success() : txn.failure();
         return new TxnResult(holds, 0, operations.stream().map(this::step).toList());
     }
@@ -79,9 +110,7 @@ final class Draft {
     private Result step(Operation operation) {
         return switch (operation) {
             case Put put -> put(put);
-            case Amend(Key key, var value, var lifetime, boolean returnsPrevious)
-                    when lifetime.isEmpty() && entries.containsKey(key) ->
-                    amend(keys().get(key).orElseThrow(), value, returnsPrevious);
+            case Amend amend -> amend(amend);
             case Delete delete -> delete(delete);
             case Touch touch -> touch(touch);
             case Get(Key key) -> new Got(keys().get(key));
@@ -92,8 +121,18 @@ final class Draft {
                 yield new DeletedRange(all.size(), revision, returnsPrevious ? all : List.of());
             }
             case Txn nested -> branch(nested);
-            default -> throw new IllegalArgumentException("the model lacks " + operation);
+            case CountedRange(Range range) -> {
+                List<Entry> all = at(range.revision()).all(range);
+                yield new CountedPage(all.stream().limit(range.limit().orElse(all.size())).toList(), all.size(), revision);
+            }
         };
+    }
+
+    private Keys at(OptionalLong asked) {
+        if (asked.isEmpty()) {
+            return keys();
+        }
+        return asked.getAsLong() == before.revision() ? before : revisions.at(asked.getAsLong()).orElseThrow();
     }
 
     private Written put(Put put) {
@@ -101,7 +140,6 @@ final class Draft {
                 put.lifetime() instanceof Lifetime.Leased(long id)
                         ? OptionalLong.of(id)
                         : OptionalLong.empty();
-        lease.ifPresent(leases::add);
         Optional<Entry> old = keys().get(put.key());
         Optional<Entry> previous = old.filter(_ -> put.returnsPrevious());
         Outcome outcome = judge(put.condition(), old);
@@ -124,19 +162,18 @@ final class Draft {
         return new Written(outcome, revision, previous);
     }
 
-    private Written amend(Entry old, Optional<Value> value, boolean returnsPrevious) {
-        revision = before.revision() + 1;
-        entries.put(
-                old.key(),
-                new Entry(
-                        old.key(),
-                        StoredValue.of(value.orElse(old.value())).inflated(),
-                        old.createRevision(),
-                        revision,
-                        old.version() + 1,
-                        old.expiresAt(),
-                        old.lease()));
-        return new Written(Outcome.DONE, revision, Optional.of(old).filter(_ -> returnsPrevious));
+    private Written amend(Amend amend) {
+        Entry old = entries.get(amend.key());
+        if (old == null) {
+            amendsNothing = true;
+            return new Written(Outcome.NOT_FOUND, revision, Optional.empty());
+        }
+        Lifetime kept =
+                old.lease().isPresent()
+                        ? new Lifetime.Leased(old.lease().getAsLong())
+                        : old.ttl(now).map(Lifetime::ttl).orElse(Lifetime.UNLIMITED);
+        Put put = Put.of(old.key(), amend.value().orElse(old.value())).lifetime(amend.lifetime().orElse(kept));
+        return put(amend.returnsPrevious() ? put.returningPrevious() : put);
     }
 
     private Deleted delete(Delete delete) {
@@ -169,7 +206,7 @@ final class Draft {
         return new Touched(Outcome.DONE, revision);
     }
 
-    void remove(Entry entry) {
+    private void remove(Entry entry) {
         revision = before.revision() + 1;
         entries.remove(entry.key());
     }
@@ -188,11 +225,15 @@ final class Draft {
             case Condition.Always() -> true;
             case Condition.Exists(boolean present) -> present == entry.isPresent();
             case Condition.Where(var predicate) ->
-                    entry.filter(it -> Keys.holds(predicate, it)).isPresent();
+                    entry.filter(it -> Documents.holds(predicate, it.value())).isPresent();
             case Condition.Numbered(var target, var comparison, long operand) ->
                     comparison.holds(
                             Long.compare(entry.map(it -> number(target, it)).orElse(0L), operand));
-            default -> throw new IllegalArgumentException("the model lacks " + condition);
+            case Condition.Valued(var comparison, Value operand) ->
+                    entry.filter(it -> Documents.holds(it.value(), comparison, operand)).isPresent();
+            case Condition.Bytewise(var comparison, Value operand) ->
+                    entry.map(it -> Arrays.compareUnsigned(it.value().bytes(), operand.bytes())).filter(comparison::holds).isPresent();
+            case Condition.UpTo(_, Condition each) -> holds(each, entry);
         };
     }
 

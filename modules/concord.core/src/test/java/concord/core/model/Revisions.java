@@ -1,4 +1,4 @@
-package concord.simulation.model;
+package concord.core.model;
 
 import concord.core.Change;
 import concord.core.Changes;
@@ -44,11 +44,7 @@ public final class Revisions {
     /// and none of those shows any of them.
     public Optional<Keys> at(long revision) {
         return Optional.ofNullable(all.get(revision))
-                .map(it -> {
-                    NavigableMap<Key, Entry> alive = new TreeMap<>(it.keys.entries());
-                    alive.values().removeIf(entry -> Model.isDue(entry, it.time));
-                    return new Keys(revision, alive);
-                });
+                .map(it -> it.keys.aliveAt(it.time));
     }
 
     /// What a watch must deliver for the revisions from one to another. A replacement of the store,
@@ -60,7 +56,7 @@ public final class Revisions {
                     it.changes.orElse(List.of()).stream()
                             .filter(change ->
                                     watch.types().contains(change.type())
-                                            && Keys.contains(watch.range(), change.key()))
+                                            && Keys.contains(watch.range(), change.key()) && Keys.matches(watch.pattern(), change.key()))
                             .toList();
             if (!wanted.isEmpty() || it.changes.isEmpty()) {
                 found.add(new Changes(it.keys.revision(), it.time, wanted));

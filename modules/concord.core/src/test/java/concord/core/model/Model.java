@@ -1,0 +1,224 @@
+package concord.core.model;
+
+import concord.core.Amend;
+import concord.core.Change;
+import concord.core.Entry;
+import concord.core.Index;
+import concord.core.Key;
+import concord.core.Lease;
+import concord.core.Lifetime;
+import concord.core.Mutation;
+import concord.core.Operation;
+import concord.core.Put;
+import concord.core.Txn;
+import concord.core.TxnResult;
+import concord.core.auth.Permission;
+import concord.core.command.AccessCommand;
+import concord.core.command.Command;
+import concord.core.command.Reply;
+import concord.core.command.Reply.Reason;
+import concord.core.command.RestoreCommand;
+import concord.core.machine.StateBounds;
+import concord.core.request.Attribute;
+import concord.core.request.Permit;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The store as the manual describes it, with a copy of all entries for every revision. It has no
+/// postings, no budget of work or results, and no backup files.
+///
+/// The simulator compiles this package too, so it uses nothing else of the tests, and not JUnit.
+public final class Model {
+
+    static final Reply CONFLICT = refused(Reason.CONDITION_FAILED);
+
+    private static final Reply OUTDATED = refused(Reason.OUTDATED_PERMIT);
+
+    /// A history that starts this far above a revision already continues above it.
+    private static final long MARGIN = 1_000_000_000;
+
+    private final StateBounds bounds;
+    private final Revisions revisions;
+    private final FirstReplies firstReplies;
+    private final KeySpace space;
+    private final Rights rights;
+    private final SortedMap<String, Index> indexes;
+    private final SortedMap<String, Attribute> attributes;
+    private long floor;
+
+    /// Begins a log entry, which first removes what has expired.
+    public Model(State before, long stamp, StateBounds bounds, Revisions revisions, FirstReplies firstReplies) {
+        this.bounds = bounds;
+        this.revisions = revisions;
+        this.firstReplies = firstReplies;
+        this.space = new KeySpace(before, Instant.ofEpochMilli(Math.max(before.time(), stamp)), revisions);
+        this.rights = new Rights(before);
+        this.indexes = new TreeMap<>(before.indexes());
+        this.attributes = new TreeMap<>(before.attributes());
+        this.floor = before.floor();
+        rights.expire(space.now);
+        space.expire(bounds.expiredPerEntry());
+    }
+
+    /// A store's reply without the messages that the model leaves open.
+    public static Reply comparable(Reply reply) {
+        return reply instanceof Reply.Refused(Reason reason, _)
+                        && reason != Reason.NOT_FOUND
+                        && reason != Reason.INVALID_REQUEST
+                ? refused(reason)
+                : reply;
+    }
+
+    private static Reply refused(Reason reason) {
+        return new Reply.Refused(reason, "");
+    }
+
+    static Reply missing(String what) {
+        return new Reply.Refused(Reason.NOT_FOUND, "there is no " + what);
+    }
+
+    static Reply invalid(String message) {
+        return new Reply.Refused(Reason.INVALID_REQUEST, message);
+    }
+
+    public State state() {
+        return new State(space.now.toEpochMilli(), floor, space.keys(), space.leases(), indexes, rights.tokens, rights.roles, attributes, space.overdue());
+    }
+
+    /// Applies a command, and returns its reply. After a restore, go on from [State#of].
+    ///
+    /// @param real the store's [#comparable] reply, which decides where the manual leaves a choice
+    public Reply apply(Command command, Reply real) {
+        return switch (command) {
+            case Command.Write(Mutation<?> mutation) -> write(mutation);
+            case Command.Transact(Txn txn) -> firstReplies.once(txn, space.now, bounds, real, () -> transact(txn));
+            case Command.DeleteWhere(var query) -> {
+                List<Entry> found = space.keys().all(query);
+                space.remove(found, Change.Type.DELETE);
+                yield new Reply.Counted(found.size(), space.revision());
+            }
+            case Command.Tick(long compactTo) -> {
+                floor = Math.clamp(compactTo, floor, space.revision());
+                yield done();
+            }
+            case Command.CreateIndex(Index index) -> create(index);
+            case Command.DropIndex(String name) -> space.removed(indexes.remove(name) != null);
+            case Command.Grant(long ttlMillis) -> space.renew(space.freeId(), ttlMillis);
+            case Command.GrantChosen(long id, long ttlMillis) -> grant(id, ttlMillis);
+            case Command.GrantAndPut both ->
+                    grant(both.lease(), both.ttlMillis()).equals(CONFLICT) ? CONFLICT : write(both.put());
+            case Command.KeepAlive(long id) ->
+                    space.lease(id).map(it -> space.renew(id, it.ttl().toMillis())).orElse(missing("lease " + id));
+            case Command.Revoke(long id) -> space.lease(id).map(this::revoke).orElse(missing("lease " + id));
+            case Command.Permitted(Permit permit, Command permitted) ->
+                    holds(permit, permitted, real) ? apply(permitted, real) : OUTDATED;
+            case Command.SetAttribute(String name, Attribute next) -> set(name, next);
+            case Command.ContinueAbove(long other) -> {
+                if (floor < other + MARGIN && real instanceof Reply.Done(long chosen)) {
+                    floor = Math.max(chosen, Math.max(other, space.revision()) + 1);
+                    space.skipTo(floor);
+                }
+                yield done();
+            }
+            case AccessCommand access -> rights.apply(access, space, bounds);
+            case RestoreCommand _ -> {
+                if (real instanceof Reply.Counted) {
+                    firstReplies.restored(space.now, bounds);
+                }
+                yield real;
+            }
+        };
+    }
+
+    /// A digest does not tell what has changed, so the store may refuse any. A token only puts.
+    private boolean holds(Permit permit, Command command, Reply real) {
+        return switch (permit) {
+            case Permit.Anonymous() -> attributes.values().stream().noneMatch(Attribute::requiresLogin);
+            case Permit.OfAttributes _ -> !real.equals(OUTDATED);
+            case Permit.OfToken(String token, _) ->
+                    !real.equals(OUTDATED)
+                            && command instanceof Command.Write(Mutation<?> put)
+                            && state().allows(token, Permission.WRITE, put.key());
+        };
+    }
+
+    private Reply write(Mutation<?> mutation) {
+        Reply reply = transact(Txn.of(mutation));
+        return reply instanceof Reply.ToTransact(TxnResult result)
+                ? new Reply.ToWrite((Mutation.Effect) result.results().getFirst())
+                : reply;
+    }
+
+    private Reply transact(Txn txn) {
+        space.expireCompared(txn);
+        List<Key> written = new ArrayList<>();
+        for (Operation step : draft().steps(txn).toList()) {
+            Optional<Reply> unreadable = Draft.unreadable(step, floor, space.revision());
+            if (unreadable.isPresent()) {
+                return unreadable.orElseThrow();
+            } else if (lifetime(step) instanceof Lifetime.Leased(long id) && space.lease(id).isEmpty()) {
+                return missing("lease " + id);
+            } else if (step instanceof Mutation<?> mutation) {
+                written.add(mutation.key());
+            }
+        }
+        space.expire(written);
+        Draft draft = draft();
+        Reply reply = draft.execute(txn);
+        if (reply instanceof Reply.ToTransact) {
+            if (indexes.values().stream().anyMatch(draft.keys()::violates)) {
+                return CONFLICT;
+            }
+            space.commit(draft.keys());
+        }
+        return reply;
+    }
+
+    private Draft draft() {
+        return new Draft(space.keys(), space.now, revisions);
+    }
+
+    private static Lifetime lifetime(Operation step) {
+        if (step instanceof Amend amend) {
+            return amend.lifetime().orElse(Lifetime.UNLIMITED);
+        }
+        return step instanceof Put put ? put.lifetime() : Lifetime.UNLIMITED;
+    }
+
+    private Reply create(Index index) {
+        if (!indexes.getOrDefault(index.name(), index).equals(index) || space.keys().violates(index)) {
+            return CONFLICT;
+        } else if (indexes.put(index.name(), index) == null) {
+            space.takeRevision();
+        }
+        return done();
+    }
+
+    private Reply grant(long id, long ttlMillis) {
+        return space.lease(id).isPresent() ? CONFLICT : space.renew(id, ttlMillis);
+    }
+
+    private Reply revoke(Lease lease) {
+        space.end(lease.id(), Change.Type.DELETE);
+        return done();
+    }
+
+    private Reply set(String name, Attribute next) {
+        if (next.version() != attributes.getOrDefault(name, Attribute.UNSET).version() + 1) {
+            return CONFLICT;
+        }
+        attributes.put(name, next);
+        if (space.revision() == 0) {
+            space.takeRevision();
+        }
+        return done();
+    }
+
+    private Reply done() {
+        return new Reply.Done(space.revision());
+    }
+}
