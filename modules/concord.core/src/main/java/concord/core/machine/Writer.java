@@ -161,7 +161,9 @@ final class Writer {
         }
         leases.changed(chain, old, head);
         indexes.changed(chain, head);
-        if (head.expiresAt() != Version.NEVER) {
+        // The queue drops only outdated deadlines, so copies of a current one would pile up.
+        boolean isQueued = old != null && old.expiresAt() == head.expiresAt();
+        if (head.expiresAt() != Version.NEVER && !isQueued) {
             deadlines.add(chain, head.expiresAt());
         }
         return true;
