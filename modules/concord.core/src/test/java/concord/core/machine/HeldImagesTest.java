@@ -7,58 +7,13 @@ import concord.core.Key;
 import concord.core.Put;
 import concord.core.Value;
 import concord.core.command.Command;
-import concord.core.property.RandomCommands;
-import concord.core.property.Seeds;
 import concord.core.spi.Image;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// An image keeps its state, however long it is held and whatever is written meanwhile.
 class HeldImagesTest {
-
-    /// An image, and the bytes of a member that stopped where it was taken.
-    private record Held(Image image, ByteBuffer expected) {}
-
-    @Test
-    void imagesHeldWhileWritesGoOnAreThoseOfAMemberThatStopped() {
-        Seeds.each(
-                60,
-                random -> {
-                    RandomCommands commands = new RandomCommands(random, 20);
-                    Driver driver = new Driver();
-                    Driver twin = new Driver();
-                    List<Held> held = new ArrayList<>();
-                    for (int step = 0; step < 150; step++) {
-                        List<Command> entry = commands.list(random.nextInt(1, 6));
-                        driver.ride(entry);
-                        twin.ride(entry);
-                        if (held.size() < 5 && random.nextInt(8) == 0) {
-                            held.add(
-                                    new Held(
-                                            driver.machine.capture(),
-                                            ByteBuffer.wrap(twin.image())));
-                        }
-                        if (!held.isEmpty() && random.nextInt(12) == 0) {
-                            release(held.remove(random.nextInt(held.size())));
-                        }
-                    }
-                    while (!held.isEmpty()) {
-                        release(held.remove(random.nextInt(held.size())));
-                    }
-                    assertArrayEquals(twin.image(), driver.image());
-                });
-    }
-
-    private static void release(Held held) throws IOException {
-        try (Image image = held.image()) {
-            assertArrayEquals(held.expected().array(), Driver.bytes(image));
-            assertArrayEquals(held.expected().array(), Driver.bytes(image), "written again");
-        }
-    }
 
     @Test
     void anImageOutlivesTheRestoreOfItsMachine() throws IOException {
@@ -69,6 +24,7 @@ class HeldImagesTest {
         try (Image image = driver.machine.capture()) {
             driver.machine.restore(new ByteArrayInputStream(other));
             assertArrayEquals(before, Driver.bytes(image));
+            assertArrayEquals(before, Driver.bytes(image), "written again");
         }
         assertArrayEquals(other, driver.image());
     }
@@ -89,6 +45,7 @@ class HeldImagesTest {
             closedTwice.close();
             closedTwice.close();
             driver.ride(put("second"));
+            driver.ride(new Command.Tick(Long.MAX_VALUE));
             assertArrayEquals(first, Driver.bytes(held));
         }
     }

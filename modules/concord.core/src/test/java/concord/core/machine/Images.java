@@ -34,7 +34,9 @@ final class Images {
     static byte[] backup(StoreMachine machine) throws IOException {
         try (BackupImage image = machine.backupNow()) {
             Instant time = Instant.ofEpochMilli(image.timeMillis());
-            var about = new BackupFormat.About(time, "c", "n1", "", image.revision(), time, image.keys());
+            var about =
+                    new BackupFormat.About(
+                            time, "c", "n1", "", image.revision(), time, image.keys());
             var file = new ByteArrayOutputStream();
             BackupFormat.write(image, about, file);
             return file.toByteArray();
@@ -50,8 +52,11 @@ final class Images {
         List<Command> steps = new ArrayList<>();
         steps.add(new RestoreCommand.Begin(RESTORE_ID, file.length));
         for (int at = 0; at < file.length; at += pieceBytes) {
-            StoredValue piece = StoredValue.raw(Arrays.copyOfRange(file, at, Math.min(file.length, at + pieceBytes)));
-            steps.add(new RestoreCommand.Append(RESTORE_ID, at, at == 0 ? piece : piece.deflated(1)));
+            StoredValue piece =
+                    StoredValue.raw(
+                            Arrays.copyOfRange(file, at, Math.min(file.length, at + pieceBytes)));
+            steps.add(
+                    new RestoreCommand.Append(RESTORE_ID, at, at == 0 ? piece : piece.deflated(1)));
         }
         steps.add(new RestoreCommand.Commit(RESTORE_ID));
         return steps;

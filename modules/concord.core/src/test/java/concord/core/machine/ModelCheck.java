@@ -37,7 +37,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 
 /// Applies entries to a machine and to the [Model], and requires the same of both.
@@ -61,7 +60,13 @@ final class ModelCheck {
 
     /// Compares the replies and the resulting state.
     void apply(LogEntry entry) {
-        Model model = new Model(state, entry.at().logTimeMillis(), machine.bounds(), revisions, firstReplies);
+        Model model =
+                new Model(
+                        state,
+                        entry.at().logTimeMillis(),
+                        machine.bounds(),
+                        revisions,
+                        firstReplies);
         Iterator<Reply> replies = entry.ride(machine).iterator();
         boolean isRestored = false;
         for (Command command : entry.commands()) {
@@ -83,7 +88,12 @@ final class ModelCheck {
         assertEquals(state.keys().get(key).orElse(null), machine.get(key));
         long revision = Math.max(state.floor(), state.revision() - choose.oneOf(0, 0, 1, 3, 20));
         try (View view = machine.view(OptionalLong.of(revision))) {
-            read(view, revision == state.revision() ? state.keys() : revisions.at(revision).orElseThrow(), random);
+            read(
+                    view,
+                    revision == state.revision()
+                            ? state.keys()
+                            : revisions.at(revision).orElseThrow(),
+                    random);
         }
         inspect(random.inspection());
         for (long each = Math.max(state.floor(), revision - 3) + 1; each <= revision; each++) {
@@ -114,7 +124,10 @@ final class ModelCheck {
         for (Index index : state.indexes().values()) {
             Value from = random.values.scalar();
             Value to = random.values.scalarAfter(from);
-            assertEquals(keys.lookup(index, from, to), Driver.all(view.cursor(index.name(), from, to)), () -> index + " from " + from + " to " + to);
+            assertEquals(
+                    keys.lookup(index, from, to),
+                    Driver.all(view.cursor(index.name(), from, to)),
+                    () -> index + " from " + from + " to " + to);
         }
     }
 
@@ -123,7 +136,9 @@ final class ModelCheck {
         try (View view = machine.view(OptionalLong.empty())) {
             assertEquals(expected, new Reply.ToTransact(view.inspect(txn)), txn::toString);
         } catch (ConcordException e) {
-            assertEquals(assertInstanceOf(Reply.Failure.class, expected).exception().toString(), e.toString());
+            assertEquals(
+                    assertInstanceOf(Reply.Failure.class, expected).exception().toString(),
+                    e.toString());
         }
     }
 
@@ -131,19 +146,27 @@ final class ModelCheck {
         ChangeFilter filter = ChangeFilter.of(watch);
         assertEquals(
                 revisions.between(revision, revision, watch),
-                Stream.ofNullable(machine.changes(revision, filter)).map(ModelCheck::sorted).toList(),
+                Optional.ofNullable(machine.changes(revision, filter)).stream()
+                        .map(ModelCheck::sorted)
+                        .toList(),
                 watch::toString);
 
         List<Key> changed = new ArrayList<>();
         assertTrue(machine.changedKeys(revision, changed::add));
         Watch anyType = watch.only(Change.Type.PUT, Change.Type.values());
         assertEquals(
-                revisions.between(revision, revision, anyType).stream().flatMap(it -> it.changes().stream()).map(Change::key).toList(),
+                revisions.between(revision, revision, anyType).stream()
+                        .flatMap(it -> it.changes().stream())
+                        .map(Change::key)
+                        .toList(),
                 changed.stream().filter(filter::mayWant).sorted().toList());
     }
 
     private static Changes sorted(Changes all) {
-        return new Changes(all.revision(), all.time(), all.changes().stream().sorted(Comparator.comparing(Change::key)).toList());
+        return new Changes(
+                all.revision(),
+                all.time(),
+                all.changes().stream().sorted(Comparator.comparing(Change::key)).toList());
     }
 
     private void readCompacted() {
@@ -153,23 +176,35 @@ final class ModelCheck {
     }
 
     private static void assertOldest(long revision, Executable read) {
-        assertEquals(revision, assertThrows(ConcordException.Compacted.class, read).oldestRevision());
+        assertEquals(
+                revision, assertThrows(ConcordException.Compacted.class, read).oldestRevision());
     }
 
     private void readLeases() {
         for (Lease lease : state.leases().values()) {
             assertEquals(Optional.of(lease), machine.lease(lease.id()));
-            assertEquals(state.attachedTo(lease.id()).map(Entry::key).toList(), machine.keysOf(lease.id()));
+            assertEquals(
+                    state.attachedTo(lease.id()).map(Entry::key).toList(),
+                    machine.keysOf(lease.id()));
         }
-        state.overdue().leases().forEach(it -> assertEquals(Optional.empty(), machine.lease(it.id())));
+        state.overdue()
+                .leases()
+                .forEach(it -> assertEquals(Optional.empty(), machine.lease(it.id())));
     }
 
     private void authorise(Permission asked, Key key, Range range) {
         for (AccessTable.Known token : machine.access().tokens().values()) {
-            List<Grant> grants = state.grants(token.token().id()).stream().filter(it -> it.allows(asked)).toList();
+            List<Grant> grants =
+                    state.grants(token.token().id()).stream()
+                            .filter(it -> it.allows(asked))
+                            .toList();
             assertEquals(!grants.isEmpty(), token.maySomewhere(asked));
-            assertEquals(grants.stream().anyMatch(it -> it.prefix().isEmpty()), token.mayEverywhere(asked));
-            assertEquals(grants.stream().anyMatch(it -> it.allows(asked, range)), token.may(asked, range));
+            assertEquals(
+                    grants.stream().anyMatch(it -> it.prefix().isEmpty()),
+                    token.mayEverywhere(asked));
+            assertEquals(
+                    grants.stream().anyMatch(it -> it.allows(asked, range)),
+                    token.may(asked, range));
             assertEquals(state.allows(token.token().id(), asked, key), token.may(asked, key));
         }
     }

@@ -7,7 +7,6 @@ import concord.core.property.Choices;
 import concord.core.property.RandomAccess;
 import concord.core.property.RandomCommands;
 import concord.core.request.Permit;
-import concord.core.spi.Machine;
 import concord.core.spi.Position;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,13 +14,21 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// Generates the entries for a machine whose bounds are so small that a few entries reach them.
 final class RandomLog {
 
     /// What half of the commands are about. The others are about anything.
-    enum Theme { KEYS, RETRIES, EXPIRY, INDEXES, ACCESS, RESTORES }
+    enum Theme {
+        KEYS,
+        RETRIES,
+        EXPIRY,
+        INDEXES,
+        ACCESS,
+        RESTORES
+    }
 
     final Choices choose;
     final RandomCommands commands;
@@ -38,12 +45,14 @@ final class RandomLog {
         this(random, theme, 10L << random.nextInt(10));
     }
 
-    RandomLog(RandomGenerator random, Theme theme, long recordAgeMillis) {
+    RandomLog(RandomGenerator seeded, Theme theme, long recordAgeMillis) {
+        // Otherwise all themes of a seed would have the same keys and bounds.
+        RandomGenerator random = new SplittableRandom(seeded.nextLong() + theme.name().hashCode());
         this.choose = new Choices(random);
         this.theme = theme;
         this.commands = new RandomCommands(random, choose.oneOf(4, 8, 12));
         this.access = new RandomAccess(random);
-        this.format = choose.oneOf(Machine.FIRST_FORMAT, Codec.FORMAT);
+        this.format = choose.oneOf(Codec.BOUNDED_FORMAT - 1, Codec.FORMAT);
         this.machine = new StoreMachine(bounds(recordAgeMillis));
     }
 
@@ -54,7 +63,11 @@ final class RandomLog {
                 choose.oneOf(2, 4),
                 choose.oneOf(2, 3),
                 theme == Theme.RESTORES ? 100 : choose.oneOf(1, 1, 2, 4),
-                new StateBounds.Records(choose.oneOf(2, 4, 100), choose.oneOf(200, 600, 100_000), choose.oneOf(100, 10_000), recordAgeMillis),
+                new StateBounds.Records(
+                        choose.oneOf(2, 4, 100),
+                        choose.oneOf(200, 600, 100_000),
+                        choose.oneOf(100, 10_000),
+                        recordAgeMillis),
                 new StateBounds.Backfill(choose.oneOf(2, 3, 100), choose.oneOf(20, 10_000)));
     }
 
@@ -98,7 +111,10 @@ final class RandomLog {
     private Command aboutAccess() {
         return switch (choose.below(8)) {
             case 0 -> commands.attribute();
-            case 1 -> new Command.Permitted(choose.oneOf(Permit.ANONYMOUS, machine.attributes().permit()), commands.next());
+            case 1 ->
+                    new Command.Permitted(
+                            choose.oneOf(Permit.ANONYMOUS, machine.attributes().permit()),
+                            commands.next());
             default -> access.next();
         };
     }

@@ -58,7 +58,8 @@ final class Documents {
         return left.isNumber()
                 ? left.decimalValue().compareTo(right.decimalValue())
                 : Arrays.compare(
-                        left.asText().codePoints().toArray(), right.asText().codePoints().toArray());
+                        left.asText().codePoints().toArray(),
+                        right.asText().codePoints().toArray());
     }
 
     static boolean areEqual(JsonNode left, JsonNode right) {

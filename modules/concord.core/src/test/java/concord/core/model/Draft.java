@@ -39,8 +39,6 @@ import java.util.stream.Stream;
 /// Executes one transaction on a copy of the keys.
 final class Draft {
 
-    
-
     private final Keys before;
     private final Instant now;
     private final NavigableMap<Key, Entry> entries;
@@ -49,7 +47,7 @@ final class Draft {
     private boolean amendsNothing;
 
     Draft(Keys before, Instant now, Revisions revisions) {
- this.revisions = revisions;
+        this.revisions = revisions;
         this.before = before;
         this.now = now;
         this.entries = new TreeMap<>(before.entries());
@@ -69,7 +67,10 @@ final class Draft {
 
     /// The refusal of a step that reads a revision which the store does not have.
     static Optional<Reply> unreadable(Operation step, long floor, long newest) {
-        long asked = step instanceof CountedRange(Range range) ? range.revision().orElse(newest) : newest;
+        long asked =
+                step instanceof CountedRange(Range range)
+                        ? range.revision().orElse(newest)
+                        : newest;
         if (asked > newest) {
             return Optional.of(Model.invalid("revision is " + asked + "; the newest is " + newest));
         }
@@ -88,7 +89,8 @@ final class Draft {
                     List<Entry> tested = before.all(compare.range());
                     return tested.isEmpty()
                             ? holds(compare.condition(), Optional.empty())
-                            : tested.stream().allMatch(it -> holds(compare.condition(), Optional.of(it)));
+                            : tested.stream()
+                                    .allMatch(it -> holds(compare.condition(), Optional.of(it)));
                 });
     }
 
@@ -123,7 +125,10 @@ final class Draft {
             case Txn nested -> branch(nested);
             case CountedRange(Range range) -> {
                 List<Entry> all = at(range.revision()).all(range);
-                yield new CountedPage(all.stream().limit(range.limit().orElse(all.size())).toList(), all.size(), revision);
+                yield new CountedPage(
+                        all.stream().limit(range.limit().orElse(all.size())).toList(),
+                        all.size(),
+                        revision);
             }
         };
     }
@@ -132,7 +137,9 @@ final class Draft {
         if (asked.isEmpty()) {
             return keys();
         }
-        return asked.getAsLong() == before.revision() ? before : revisions.at(asked.getAsLong()).orElseThrow();
+        return asked.getAsLong() == before.revision()
+                ? before
+                : revisions.at(asked.getAsLong()).orElseThrow();
     }
 
     private Written put(Put put) {
@@ -172,7 +179,9 @@ final class Draft {
                 old.lease().isPresent()
                         ? new Lifetime.Leased(old.lease().getAsLong())
                         : old.ttl(now).map(Lifetime::ttl).orElse(Lifetime.UNLIMITED);
-        Put put = Put.of(old.key(), amend.value().orElse(old.value())).lifetime(amend.lifetime().orElse(kept));
+        Put put =
+                Put.of(old.key(), amend.value().orElse(old.value()))
+                        .lifetime(amend.lifetime().orElse(kept));
         return put(amend.returnsPrevious() ? put.returningPrevious() : put);
     }
 
@@ -230,9 +239,12 @@ final class Draft {
                     comparison.holds(
                             Long.compare(entry.map(it -> number(target, it)).orElse(0L), operand));
             case Condition.Valued(var comparison, Value operand) ->
-                    entry.filter(it -> Documents.holds(it.value(), comparison, operand)).isPresent();
+                    entry.filter(it -> Documents.holds(it.value(), comparison, operand))
+                            .isPresent();
             case Condition.Bytewise(var comparison, Value operand) ->
-                    entry.map(it -> Arrays.compareUnsigned(it.value().bytes(), operand.bytes())).filter(comparison::holds).isPresent();
+                    entry.map(it -> Arrays.compareUnsigned(it.value().bytes(), operand.bytes()))
+                            .filter(comparison::holds)
+                            .isPresent();
             case Condition.UpTo(_, Condition each) -> holds(each, entry);
         };
     }

@@ -21,7 +21,8 @@ public final class FirstReplies {
         Reply answer(Txn retry) {
             return txn.equals(retry)
                     ? reply
-                    : Model.invalid("idempotency_key '" + key + "' was used for another transaction");
+                    : Model.invalid(
+                            "idempotency_key '" + key + "' was used for another transaction");
         }
     }
 
@@ -36,21 +37,32 @@ public final class FirstReplies {
     /// Returns the reply that a retry must get, or else executes the transaction and records it.
     ///
     /// @param real the store's reply, whose length depends on how its values are compressed
-    public Reply once(Txn txn, Instant now, StateBounds bounds, Reply real, Supplier<Reply> execute) {
+    public Reply once(
+            Txn txn, Instant now, StateBounds bounds, Reply real, Supplier<Reply> execute) {
         if (txn.idempotencyKey().isEmpty() || txn.onlyReads()) {
             return execute.get();
         }
         String key = txn.idempotencyKey().orElseThrow();
         for (int i = all.size() - 1; i >= 0; i--) {
             First first = all.get(i);
-            if (first.key.equals(key) && (i >= oldest || (i < beforeRestore && first.answer(txn).equals(real)))) {
+            if (first.key.equals(key)
+                    && (i >= oldest || (i < beforeRestore && first.answer(txn).equals(real)))) {
                 return first.answer(txn);
             }
         }
         Reply reply = execute.get();
         if (reply instanceof Reply.ToTransact(TxnResult result)) {
-            Reply kept = Codec.length(real) > bounds.records().replyBytes() ? summary(key, result) : real;
-            all.add(new First(key, txn, kept, now, (long) key.length() + FINGERPRINT_BYTES + Codec.length(kept)));
+            Reply kept =
+                    Codec.length(real) > bounds.records().replyBytes()
+                            ? summary(key, result)
+                            : real;
+            all.add(
+                    new First(
+                            key,
+                            txn,
+                            kept,
+                            now,
+                            (long) key.length() + FINGERPRINT_BYTES + Codec.length(kept)));
             evict(now, bounds.records());
         }
         return reply;
@@ -67,11 +79,6 @@ public final class FirstReplies {
         }
     }
 
-    /// Whether a bound has been reached.
-    public boolean hasEvicted() {
-        return oldest > 0;
-    }
-
     private void evict(Instant now, StateBounds.Records bounds) {
         while (!fit(all.subList(oldest, all.size()), now, bounds)) {
             oldest++;
@@ -81,13 +88,17 @@ public final class FirstReplies {
     private static boolean fit(List<First> kept, Instant now, StateBounds.Records bounds) {
         return kept.size() <= bounds.count()
                 && kept.stream().mapToLong(First::bytes).sum() <= bounds.bytes()
-                && kept.stream().allMatch(it -> now.isBefore(it.time.plusMillis(bounds.ageMillis())));
+                && kept.stream()
+                        .allMatch(it -> now.isBefore(it.time.plusMillis(bounds.ageMillis())));
     }
 
     private static Reply summary(String key, TxnResult result) {
         return Model.invalid(
                 ("the transaction of idempotency_key '%s' was executed at revision %s, its compares"
                                 + " %s; its results were too large to be kept: read the keys")
-                        .formatted(key, result.revision(), result.succeeded() ? "held" : "did not hold"));
+                        .formatted(
+                                key,
+                                result.revision(),
+                                result.succeeded() ? "held" : "did not hold"));
     }
 }

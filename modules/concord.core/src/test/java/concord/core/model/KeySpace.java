@@ -53,7 +53,10 @@ final class KeySpace {
     State.Overdue overdue() {
         return new State.Overdue(
                 stored.dueAt(now),
-                leases.values().stream().filter(this::isDue).sorted(Comparator.comparing(Lease::expiresAt)).toList());
+                leases.values().stream()
+                        .filter(this::isDue)
+                        .sorted(Comparator.comparing(Lease::expiresAt))
+                        .toList());
     }
 
     /// Removes whole leases and then keys, the earliest first, until this many are gone.
@@ -71,7 +74,9 @@ final class KeySpace {
     /// Removes the overdue ones among the keys that a command writes.
     void expire(List<Key> written) {
         written.forEach(it -> stored.get(it).ifPresent(this::expireLeaseOf));
-        remove(stored.dueAt(now).stream().filter(it -> written.contains(it.key())).toList(), Change.Type.EXPIRE);
+        remove(
+                stored.dueAt(now).stream().filter(it -> written.contains(it.key())).toList(),
+                Change.Type.EXPIRE);
     }
 
     /// Ends the overdue leases of all keys that a transaction may compare.

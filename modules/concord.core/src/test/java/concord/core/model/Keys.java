@@ -76,7 +76,8 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
         Range range = query.after().map(Range.all()::after).orElse(Range.all());
         return all(query.descending() ? range.reversed() : range).stream()
                 .filter(it -> selects(query, it.key()))
-                .filter(it -> query.where().map(where -> Documents.holds(where, it.value())).orElse(true))
+                .filter(it ->
+                        query.where().map(where -> Documents.holds(where, it.value())).orElse(true))
                 .skip(query.offset())
                 .map(it -> query.keysOnly() ? withoutValue(it) : it)
                 .toList();
@@ -109,7 +110,9 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
         JsonNode low = from.json();
         JsonNode high = to.json();
         return entries.values().stream()
-                .flatMap(entry -> Documents.indexed(index, entry.value()).stream().map(it -> new Hit(it, entry)))
+                .flatMap(entry ->
+                        Documents.indexed(index, entry.value()).stream()
+                                .map(it -> new Hit(it, entry)))
                 .filter(it -> Documents.holds(low, Comparison.LESS_OR_EQUAL, it.value))
                 .filter(it -> Documents.holds(it.value, Comparison.LESS_OR_EQUAL, high))
                 .sorted(Comparator.comparing(Hit::value, Documents::compare))
@@ -143,7 +146,8 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
     private static boolean selects(Query query, Key key) {
         String bytes = spelled(key.bytes());
         return bytes.startsWith(spelled(query.prefix().orElse("").getBytes(StandardCharsets.UTF_8)))
-                && bytes.endsWith(spelled(query.suffix().orElse("").getBytes(StandardCharsets.UTF_8)))
+                && bytes.endsWith(
+                        spelled(query.suffix().orElse("").getBytes(StandardCharsets.UTF_8)))
                 && query.from().map(key::compareTo).orElse(0) >= 0
                 && query.to().map(key::compareTo).orElse(0) <= 0
                 && matches(query.contains().map(Pattern::quote), key)
@@ -155,12 +159,14 @@ public record Keys(long revision, NavigableMap<Key, Entry> entries) {
     }
 
     static boolean matches(Optional<String> pattern, Key key) {
-        return pattern.map(it -> key.text().filter(Pattern.compile(it).asPredicate()).isPresent()).orElse(true);
+        return pattern.map(it -> key.text().filter(Pattern.compile(it).asPredicate()).isPresent())
+                .orElse(true);
     }
 
     private static Entry withoutValue(Entry entry) {
         return new Entry(
-                entry.key(), NO_VALUE,
+                entry.key(),
+                NO_VALUE,
                 entry.createRevision(),
                 entry.modRevision(),
                 entry.version(),

@@ -51,11 +51,18 @@ public final class Model {
     private long floor;
 
     /// Begins a log entry, which first removes what has expired.
-    public Model(State before, long stamp, StateBounds bounds, Revisions revisions, FirstReplies firstReplies) {
+    public Model(
+            State before,
+            long stamp,
+            StateBounds bounds,
+            Revisions revisions,
+            FirstReplies firstReplies) {
         this.bounds = bounds;
         this.revisions = revisions;
         this.firstReplies = firstReplies;
-        this.space = new KeySpace(before, Instant.ofEpochMilli(Math.max(before.time(), stamp)), revisions);
+        this.space =
+                new KeySpace(
+                        before, Instant.ofEpochMilli(Math.max(before.time(), stamp)), revisions);
         this.rights = new Rights(before);
         this.indexes = new TreeMap<>(before.indexes());
         this.attributes = new TreeMap<>(before.attributes());
@@ -86,7 +93,16 @@ public final class Model {
     }
 
     public State state() {
-        return new State(space.now.toEpochMilli(), floor, space.keys(), space.leases(), indexes, rights.tokens, rights.roles, attributes, space.overdue());
+        return new State(
+                space.now.toEpochMilli(),
+                floor,
+                space.keys(),
+                space.leases(),
+                indexes,
+                rights.tokens,
+                rights.roles,
+                attributes,
+                space.overdue());
     }
 
     /// Applies a command, and returns its reply. After a restore, go on from [State#of].
@@ -95,7 +111,8 @@ public final class Model {
     public Reply apply(Command command, Reply real) {
         return switch (command) {
             case Command.Write(Mutation<?> mutation) -> write(mutation);
-            case Command.Transact(Txn txn) -> firstReplies.once(txn, space.now, bounds, real, () -> transact(txn));
+            case Command.Transact(Txn txn) ->
+                    firstReplies.once(txn, space.now, bounds, real, () -> transact(txn));
             case Command.DeleteWhere(var query) -> {
                 List<Entry> found = space.keys().all(query);
                 space.remove(found, Change.Type.DELETE);
@@ -110,10 +127,15 @@ public final class Model {
             case Command.Grant(long ttlMillis) -> space.renew(space.freeId(), ttlMillis);
             case Command.GrantChosen(long id, long ttlMillis) -> grant(id, ttlMillis);
             case Command.GrantAndPut both ->
-                    grant(both.lease(), both.ttlMillis()).equals(CONFLICT) ? CONFLICT : write(both.put());
+                    grant(both.lease(), both.ttlMillis()).equals(CONFLICT)
+                            ? CONFLICT
+                            : write(both.put());
             case Command.KeepAlive(long id) ->
-                    space.lease(id).map(it -> space.renew(id, it.ttl().toMillis())).orElse(missing("lease " + id));
-            case Command.Revoke(long id) -> space.lease(id).map(this::revoke).orElse(missing("lease " + id));
+                    space.lease(id)
+                            .map(it -> space.renew(id, it.ttl().toMillis()))
+                            .orElse(missing("lease " + id));
+            case Command.Revoke(long id) ->
+                    space.lease(id).map(this::revoke).orElse(missing("lease " + id));
             case Command.Permitted(Permit permit, Command permitted) ->
                     holds(permit, permitted, real) ? apply(permitted, real) : OUTDATED;
             case Command.SetAttribute(String name, Attribute next) -> set(name, next);
@@ -137,7 +159,8 @@ public final class Model {
     /// A digest does not tell what has changed, so the store may refuse any. A token only puts.
     private boolean holds(Permit permit, Command command, Reply real) {
         return switch (permit) {
-            case Permit.Anonymous() -> attributes.values().stream().noneMatch(Attribute::requiresLogin);
+            case Permit.Anonymous() ->
+                    attributes.values().stream().noneMatch(Attribute::requiresLogin);
             case Permit.OfAttributes _ -> !real.equals(OUTDATED);
             case Permit.OfToken(String token, _) ->
                     !real.equals(OUTDATED)
@@ -160,7 +183,8 @@ public final class Model {
             Optional<Reply> unreadable = Draft.unreadable(step, floor, space.revision());
             if (unreadable.isPresent()) {
                 return unreadable.orElseThrow();
-            } else if (lifetime(step) instanceof Lifetime.Leased(long id) && space.lease(id).isEmpty()) {
+            } else if (lifetime(step) instanceof Lifetime.Leased(long id)
+                    && space.lease(id).isEmpty()) {
                 return missing("lease " + id);
             } else if (step instanceof Mutation<?> mutation) {
                 written.add(mutation.key());
@@ -190,7 +214,8 @@ public final class Model {
     }
 
     private Reply create(Index index) {
-        if (!indexes.getOrDefault(index.name(), index).equals(index) || space.keys().violates(index)) {
+        if (!indexes.getOrDefault(index.name(), index).equals(index)
+                || space.keys().violates(index)) {
             return CONFLICT;
         } else if (indexes.put(index.name(), index) == null) {
             space.takeRevision();

@@ -43,8 +43,7 @@ public final class Revisions {
     /// What a read of a revision sees. One log entry removes its expired keys in several revisions,
     /// and none of those shows any of them.
     public Optional<Keys> at(long revision) {
-        return Optional.ofNullable(all.get(revision))
-                .map(it -> it.keys.aliveAt(it.time));
+        return Optional.ofNullable(all.get(revision)).map(it -> it.keys.aliveAt(it.time));
     }
 
     /// What a watch must deliver for the revisions from one to another. A replacement of the store,
@@ -56,7 +55,8 @@ public final class Revisions {
                     it.changes.orElse(List.of()).stream()
                             .filter(change ->
                                     watch.types().contains(change.type())
-                                            && Keys.contains(watch.range(), change.key()) && Keys.matches(watch.pattern(), change.key()))
+                                            && Keys.contains(watch.range(), change.key())
+                                            && Keys.matches(watch.pattern(), change.key()))
                             .toList();
             if (!wanted.isEmpty() || it.changes.isEmpty()) {
                 found.add(new Changes(it.keys.revision(), it.time, wanted));

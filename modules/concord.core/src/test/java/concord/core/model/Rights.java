@@ -29,7 +29,7 @@ final class Rights {
     }
 
     Stream<Grant> grants(String token) {
-        return Stream.ofNullable(tokens.get(token))
+        return Optional.ofNullable(tokens.get(token)).stream()
                 .flatMap(it -> it.roles().stream())
                 .flatMap(it -> role(it).stream())
                 .flatMap(it -> it.grants().stream());
@@ -48,7 +48,9 @@ final class Rights {
                 yield new Reply.Done(space.revision());
             }
             case AccessCommand.DropRole(String name) ->
-                    roles.containsKey(name) && tokens.values().stream().anyMatch(it -> it.roles().contains(name))
+                    roles.containsKey(name)
+                                    && tokens.values().stream()
+                                            .anyMatch(it -> it.roles().contains(name))
                             ? Model.CONFLICT
                             : space.removed(roles.remove(name) != null);
         };
@@ -61,10 +63,13 @@ final class Rights {
             }
         }
         String id = create.hash().id();
-        if ((create.first() && hasAdmin()) || tokens.containsKey(id) || tokens.size() == bounds.tokens()) {
+        if ((create.first() && hasAdmin())
+                || tokens.containsKey(id)
+                || tokens.size() == bounds.tokens()) {
             return Model.CONFLICT;
         }
-        Optional<Instant> end = Optional.of(create.ttlMillis()).filter(it -> it > 0).map(space.now::plusMillis);
+        Optional<Instant> end =
+                Optional.of(create.ttlMillis()).filter(it -> it > 0).map(space.now::plusMillis);
         Token token = new Token(id, create.name(), create.roles(), space.now, end);
         tokens.put(id, token);
         space.takeRevision();
@@ -74,7 +79,8 @@ final class Rights {
     private boolean hasAdmin() {
         return tokens.keySet().stream()
                 .flatMap(this::grants)
-                .anyMatch(it -> it.prefix().isEmpty() && it.permissions().contains(Permission.ADMIN));
+                .anyMatch(
+                        it -> it.prefix().isEmpty() && it.permissions().contains(Permission.ADMIN));
     }
 
     private Optional<AccessRole> role(String name) {

@@ -50,7 +50,9 @@ public record State(
     public static State of(StoreMachine machine) {
         NavigableMap<Key, Entry> entries = new TreeMap<>();
         try (View view = machine.view(OptionalLong.empty())) {
-            view.page(Range.all().limit(Integer.MAX_VALUE)).entries().forEach(it -> entries.put(it.key(), it));
+            view.page(Range.all().limit(Integer.MAX_VALUE))
+                    .entries()
+                    .forEach(it -> entries.put(it.key(), it));
         }
         State state =
                 new State(
@@ -60,7 +62,9 @@ public record State(
                         new TreeMap<>(),
                         new TreeMap<>(),
                         new TreeMap<>(),
-                        machine.access().ownRoles(), machine.attributes().all(), Overdue.NOTHING);
+                        machine.access().ownRoles(),
+                        machine.attributes().all(),
+                        Overdue.NOTHING);
         machine.leases().forEach(it -> state.leases.put(it.id(), it));
         machine.indexes().forEach(it -> state.indexes.put(it.name(), it));
         machine.access().tokens().forEach((id, it) -> state.tokens.put(id, it.token()));
@@ -69,7 +73,8 @@ public record State(
 
     /// The part that [#of] can read.
     public State visible() {
-        return new State(time, floor, keys, leases, indexes, tokens, roles, attributes, Overdue.NOTHING);
+        return new State(
+                time, floor, keys, leases, indexes, tokens, roles, attributes, Overdue.NOTHING);
     }
 
     /// The counters, which include the overdue keys.
@@ -82,8 +87,10 @@ public record State(
     /// The earliest end of a key, a lease or a token.
     public Optional<Instant> nextExpiry() {
         return Stream.of(
-                        keys.with(overdue.entries).entries().values().stream().flatMap(it -> it.expiresAt().stream()),
-                        Stream.concat(leases.values().stream(), overdue.leases.stream()).map(Lease::expiresAt),
+                        keys.with(overdue.entries).entries().values().stream()
+                                .flatMap(it -> it.expiresAt().stream()),
+                        Stream.concat(leases.values().stream(), overdue.leases.stream())
+                                .map(Lease::expiresAt),
                         tokens.values().stream().flatMap(it -> it.expiresAt().stream()))
                 .flatMap(it -> it)
                 .min(Comparator.naturalOrder());
@@ -113,7 +120,6 @@ public record State(
     }
 
     public boolean allows(String token, Permission permission, Key key) {
-        return grants(token).stream()
-                .anyMatch(it -> it.allows(permission, key));
+        return grants(token).stream().anyMatch(it -> it.allows(permission, key));
     }
 }

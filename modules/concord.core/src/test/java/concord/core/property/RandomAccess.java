@@ -52,14 +52,20 @@ public final class RandomAccess {
                     new AccessCommand.CreateToken(
                             choose.name(Token.NAME_MAX_BYTES),
                             hash,
-                            Stream.generate(this::role).limit(choose.oneOf(1, 2)).distinct().toList(),
+                            Stream.generate(this::role)
+                                    .limit(choose.oneOf(1, 2))
+                                    .distinct()
+                                    .toList(),
                             choose.oneIn(2) ? 0 : choose.ttlMillis(),
                             choose.oneIn(4));
             case 3 -> new AccessCommand.RevokeToken(hash.id());
             case 4 -> new AccessCommand.DropRole(role());
             default -> {
                 int grants = choose.oneIn(20) ? AccessRole.GRANTS_MAX : choose.oneOf(1, 2);
-                yield new AccessCommand.PutRole(new AccessRole(choose.oneOf(OWN), Stream.generate(this::grant).limit(grants).toList()));
+                yield new AccessCommand.PutRole(
+                        new AccessRole(
+                                choose.oneOf(OWN),
+                                Stream.generate(this::grant).limit(grants).toList()));
             }
         };
     }
@@ -69,6 +75,9 @@ public final class RandomAccess {
     }
 
     private Grant grant() {
-        return Grant.onPrefix(choose.oneIn(3) ? "" : choose.name(Key.MAX_BYTES), choose.oneOf(Permission.values()), choose.oneOf(Permission.values()));
+        return Grant.onPrefix(
+                choose.oneIn(3) ? "" : choose.name(Key.MAX_BYTES),
+                choose.oneOf(Permission.values()),
+                choose.oneOf(Permission.values()));
     }
 }

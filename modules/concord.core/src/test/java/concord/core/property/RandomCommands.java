@@ -40,7 +40,8 @@ public final class RandomCommands {
         this.choose = new Choices(random);
         this.keys = new RandomKeys(choose, keyCount);
         this.values = new RandomValues(choose);
-        this.indexNames = Stream.generate(() -> choose.name(Index.NAME_MAX_BYTES)).limit(4).toList();
+        this.indexNames =
+                Stream.generate(() -> choose.name(Index.NAME_MAX_BYTES)).limit(4).toList();
     }
 
     /// Tells the store's revision, near which the revisions and lease ids of commands then are.
@@ -98,7 +99,8 @@ public final class RandomCommands {
 
     public Command attribute() {
         return new Command.SetAttribute(
-                choose.name(), new Attribute(choose.oneOf(0, 1, 1, 2, 2, 3), values.value(), choose.oneIn(4)));
+                choose.name(),
+                new Attribute(choose.oneOf(0, 1, 1, 2, 2, 3), values.value(), choose.oneIn(4)));
     }
 
     /// A transaction that has only counted ranges.
@@ -112,7 +114,8 @@ public final class RandomCommands {
     }
 
     private long lease() {
-        return choose.oneOf(1L, 2L, -1L, Long.MIN_VALUE, Long.MAX_VALUE, recent() + 1, revision + 2);
+        return choose.oneOf(
+                1L, 2L, -1L, Long.MIN_VALUE, Long.MAX_VALUE, recent() + 1, revision + 2);
     }
 
     private Lifetime leased() {
@@ -132,14 +135,25 @@ public final class RandomCommands {
     }
 
     private Put put() {
-        return new Put(keys.key(), values.stored(), lifetime(), rareCondition(), Compression.AUTO, choose.oneIn(2));
+        return new Put(
+                keys.key(),
+                values.stored(),
+                lifetime(),
+                rareCondition(),
+                Compression.AUTO,
+                choose.oneIn(2));
     }
 
     private Mutation<?> mutation() {
         return switch (choose.below(9)) {
             case 0, 1 -> new Delete(keys.key(), rareCondition(), choose.oneIn(2));
             case 2 -> Touch.of(keys.key(), ttl());
-            case 3 -> new Amend(keys.key(), choose.maybe(values.stored()), choose.maybe(lifetime()), choose.oneIn(2));
+            case 3 ->
+                    new Amend(
+                            keys.key(),
+                            choose.maybe(values.stored()),
+                            choose.maybe(lifetime()),
+                            choose.oneIn(2));
             default -> put();
         };
     }
@@ -155,7 +169,11 @@ public final class RandomCommands {
             case 2 -> new Condition.Where(values.wholePredicate(1));
             case 3 -> new Condition.Valued(comparison, values.value());
             case 4 -> new Condition.Bytewise(comparison, values.value());
-            default -> new Condition.Numbered(choose.oneOf(Condition.Target.values()), comparison, choose.oneOf(0L, 1L, recent(), lease()));
+            default ->
+                    new Condition.Numbered(
+                            choose.oneOf(Condition.Target.values()),
+                            comparison,
+                            choose.oneOf(0L, 1L, recent(), lease()));
         };
     }
 
@@ -164,13 +182,18 @@ public final class RandomCommands {
         for (int i = choose.below(3); i > 0; i--) {
             Condition each = condition();
             Condition ofRange = new Condition.UpTo(choose.maybe(keys.edge()), each);
-            txn = txn.and(keys.edge(), choose.oneOf(each, each, ofRange, ofRange, Condition.ALWAYS));
+            txn =
+                    txn.and(
+                            keys.edge(),
+                            choose.oneOf(each, each, ofRange, ofRange, Condition.ALWAYS));
         }
         return txn;
     }
 
     private List<Operation> branch(Supplier<Operation> step) {
-        return Stream.generate(() -> choose.oneIn(10) ? txn(step) : step.get()).limit(choose.below(5)).toList();
+        return Stream.generate(() -> choose.oneIn(10) ? txn(step) : step.get())
+                .limit(choose.below(5))
+                .toList();
     }
 
     private Operation operation() {

@@ -42,9 +42,10 @@ public final class RandomValues {
                     "\"\"",
                     "\"t\"",
                     "\"text\"",
-                    "\"u\"", "\"\uffff\"", "\"\uD83D\uDE00\"",
+                    "\"u\"",
+                    "\"\uffff\"",
+                    "\"\uD83D\uDE00\"",
                     "\"\\u0000\"");
-
 
     private final Choices choose;
 
@@ -79,7 +80,8 @@ public final class RandomValues {
 
     /// The other end of a lookup: the same scalar, a high one of its type, or any.
     public Value scalarAfter(Value from) {
-        return choose.oneOf(from, Value.json(from.json().isNumber() ? "1e400" : "\"\uffff\""), scalar());
+        return choose.oneOf(
+                from, Value.json(from.json().isNumber() ? "1e400" : "\"\uffff\""), scalar());
     }
 
     private String spelling() {

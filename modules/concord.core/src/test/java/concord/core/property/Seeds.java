@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 
 /// Checks a property with consecutive seeds and reports the seed of a failure.
 ///
-/// `-Dseed=` sets the first seed of every sequence.
+/// `-Dseed=` sets the first seed of every sequence, and `-Dseeds=` its length.
 public final class Seeds {
 
     private static final long FIRST = first();
@@ -20,7 +20,7 @@ public final class Seeds {
 
     /// Checks a property for this many seeds.
     public static void each(int count, Property property) {
-        for (long seed = FIRST; seed < FIRST + count; seed++) {
+        for (long seed = FIRST; seed < FIRST + Integer.getInteger("seeds", count); seed++) {
             try {
                 property.check(new SplittableRandom(seed));
             } catch (Throwable e) {
