@@ -12,8 +12,6 @@ import java.util.Optional;
 /// Applies token and role commands.
 final class AccessInterpreter {
 
-    
-
     private final State state;
 
     AccessInterpreter(State state) {
@@ -56,7 +54,7 @@ final class AccessInterpreter {
             return conflict("a token with this secret already exists");
         }
         int most = state.bounds.tokens();
- if (table.tokens().size() >= most) {
+        if (table.tokens().size() >= most) {
             return conflict("there are " + most + " tokens, the most allowed: revoke some");
         }
         long now = state.progress.time();
@@ -76,7 +74,7 @@ final class AccessInterpreter {
     private Reply put(AccessTable table, AccessRole role) {
         AccessRole known = table.ownRoles().get(role.name());
         int most = state.bounds.roles();
- if (known == null && table.ownRoles().size() >= most) {
+        if (known == null && table.ownRoles().size() >= most) {
             return conflict("there are " + most + " roles, the most allowed: remove some");
         }
         if (!role.equals(known)) {

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// them.
 final class Expiry {
 
-    
-
     private final State state;
     private final Writer writer;
 

@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// replicated state, so they survive restarts and leader changes.
 final class IdempotencyRecords implements SnapshotSection {
 
-    
     private static final int FINGERPRINT_BYTES = 32;
 
     /// The estimated memory overhead per record.

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// entries.
 final class IndexSet implements SnapshotSection {
 
-    
-
     private final ConcurrentSkipListMap<String, SecondaryIndex> indexes =
             new ConcurrentSkipListMap<>();
 

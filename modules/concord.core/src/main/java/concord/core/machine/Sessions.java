@@ -17,8 +17,6 @@ import java.util.Optional;
 /// effect. Members send entries in sequence, so one number per member suffices.
 final class Sessions implements SnapshotSection {
 
-    
-
     private record Last(long session, long sequence) {}
 
     /// Ordered from least to most recently active.

@@ -64,7 +64,7 @@ final class Staging implements SnapshotSection {
     }
 
     void begin(long restore, long bytes, long time) {
-        clear();
+        assert isEmpty() : "one restore at a time";
         id = restore;
         size = bytes;
         deadline = time + TIMEOUT_MILLIS;

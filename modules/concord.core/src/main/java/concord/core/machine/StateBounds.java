@@ -8,7 +8,12 @@ package concord.core.machine;
 /// @param expiredPerEntry the expired keys and leases that one log entry removes. Further keys stay
 ///   hidden until a later entry, so that mass expiry does not stall writes
 public record StateBounds(
-        int sessions, int tokens, int roles, int expiredPerEntry, Records records, Backfill backfill) {
+        int sessions,
+        int tokens,
+        int roles,
+        int expiredPerEntry,
+        Records records,
+        Backfill backfill) {
 
     /// The bounds of the idempotency records.
     ///
@@ -24,7 +29,11 @@ public record StateBounds(
 
     /// The bounds of every release.
     public static StateBounds released() {
-        return new StateBounds(1_000, 10_000, 1_000, 1_000,
+        return new StateBounds(
+                1_000,
+                10_000,
+                1_000,
+                1_000,
                 new Records(100_000, 64L << 20, 1 << 20, 15 * 60_000),
                 new Backfill(1_000, 1 << 20));
     }

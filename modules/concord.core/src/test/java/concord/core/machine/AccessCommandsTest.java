@@ -17,10 +17,14 @@ import concord.core.auth.Token;
 import concord.core.command.AccessCommand;
 import concord.core.command.Command;
 import concord.core.command.Reply;
+import concord.core.property.Seeds;
+import concord.core.request.Permit;
 import concord.core.value.TokenHash;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// How the state machine applies commands about tokens and roles.
@@ -171,15 +175,38 @@ class AccessCommandsTest {
     }
 
     @Test
-    void aSnapshotHasThem() throws IOException {
-        driver.ride(role("own", Grant.onPrefix("a/", Permission.READ, Permission.DELETE)));
-        driver.ride(create("secret", "own"));
-        driver.ride(
-                new AccessCommand.CreateToken(
-                        "other", TokenHash.of("other"), List.of("admin"), 5_000, false));
-        Driver restored = Driver.restored(driver.image());
-        assertEquals(table().tokens(), restored.machine.access().tokens());
-        assertEquals(table().ownRoles(), restored.machine.access().ownRoles());
-        assertEquals(driver.machine.nextDeadlineMillis(), restored.machine.nextDeadlineMillis());
+    void aPermitHoldsExactlyWhileWhatItWasGivenForIsUnchanged() {
+        Seeds.each(
+                3,
+                random -> {
+                    RandomLog log = new RandomLog(random, RandomLog.Theme.ACCESS);
+                    Map<Object, Permit> given = new LinkedHashMap<>();
+                    for (int i = 0; i < 40; i++) {
+                        log.next().ride(log.machine);
+                        Map<Object, Permit> current = permits(log.machine);
+                        current.forEach(given::putIfAbsent);
+                        given.forEach((basis, permit) -> {
+                            Command command = new Command.Permitted(permit, new Command.Tick(0));
+                            Reply reply = log.nextAfter(0, command).replay(log.machine).getFirst();
+                            assertEquals(
+                                    current.containsKey(basis),
+                                    reply instanceof Reply.Done,
+                                    basis::toString);
+                        });
+                    }
+                });
+    }
+
+    /// The permits by what they rest on.
+    private static Map<Object, Permit> permits(StoreMachine machine) {
+        Map<Object, Permit> permits = new LinkedHashMap<>();
+        permits.put(machine.attributes().all(), machine.attributes().permit());
+        AccessTable access = machine.access();
+        access.tokens()
+                .forEach((id, it) ->
+                        permits.put(
+                                List.of(id, it.grants()),
+                                Objects.requireNonNull(access.permit(id))));
+        return permits;
     }
 }

@@ -1,22 +1,27 @@
 package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Key;
+import concord.core.Lease;
 import concord.core.Put;
 import concord.core.Value;
 import concord.core.command.Command;
+import concord.core.request.Attribute;
 import concord.core.spi.Image;
 import concord.core.spi.Position;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class FirstStateTest {
@@ -25,17 +30,12 @@ class FirstStateTest {
 
     private static BackupSurvey.File backup() throws IOException {
         Driver driver = new Driver();
-        var asked = driver.machine.backup();
         driver.ride(
                 List.of(
                         new Command.Write(Put.of("key", Value.of(1)).ttl(Duration.ofSeconds(5))),
                         new Command.GrantChosen(7, 9_000)));
-        var file = new ByteArrayOutputStream();
-        try (BackupImage image = asked.join()) {
-            var about = new BackupFormat.About(Instant.EPOCH, "", "", "", 1, Instant.EPOCH, 1);
-            BackupFormat.write(image, about, file);
-        }
-        return () -> new ByteArrayInputStream(file.toByteArray());
+        byte[] file = Images.backup(driver.machine);
+        return () -> new ByteArrayInputStream(file);
     }
 
     @Test
@@ -62,5 +62,30 @@ class FirstStateTest {
         Entry entry = new Entry(Key.of("key"), Value.of(1), 1, 1, 1);
         assertThrows(ConcordException.OpenFailed.class, () -> new FirstState(100).add(entry));
         assertThrows(ConcordException.OpenFailed.class, () -> new FirstState(100).load(backup()));
+    }
+
+    @Test
+    void aStateThatIsBuiltByPiecesAsksForItsFirstEntryAndThenHasThem() throws IOException {
+        Entry entry =
+                new Entry(
+                        Key.of("key"), Value.of(1), 2, 4, 3, Optional.empty(), OptionalLong.of(-7));
+        Attribute users = new Attribute(1, Value.of("users"), true);
+        FirstState state = new FirstState(1 << 20);
+        state.add(entry);
+        state.grant(-7, Duration.ofSeconds(9), Duration.ofSeconds(2));
+        state.set("users", users);
+        StoreMachine machine =
+                Images.loaded(Driver.bytes(state.capture(5)), StateBounds.released());
+        assertTrue(machine.awaitsFirstEntry());
+        assertEquals(machine.timeMillis(), machine.nextDeadlineMillis());
+
+        new LogEntry(0, START).ride(machine);
+
+        assertFalse(machine.awaitsFirstEntry());
+        assertEquals(entry, machine.get(entry.key()));
+        assertEquals(users, machine.attributes().get("users"));
+        assertEquals(
+                List.of(new Lease(-7, Duration.ofSeconds(9), Instant.ofEpochMilli(START + 2_000))),
+                machine.leases());
     }
 }

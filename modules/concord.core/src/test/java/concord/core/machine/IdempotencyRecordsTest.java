@@ -27,6 +27,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How a retried transaction is matched with the record of its idempotency key.
 class IdempotencyRecordsTest {
@@ -173,5 +174,33 @@ class IdempotencyRecordsTest {
 
     private static Command once(Put put) {
         return new Command.Transact(Txn.of(put).once("name"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5, 6})
+    void aMergeKeepsTheNewestByTimeAndThenByKeyAndNoneIsFromTheFuture(int most) {
+        var bounds =
+                new StateBounds(
+                        1,
+                        1,
+                        1,
+                        1,
+                        new StateBounds.Records(most, 1_000, 1_000, 1_000),
+                        StateBounds.released().backfill());
+        List<String> oldestFirst = List.of("z", "a", "o", "p", "q", "r");
+        long[] times = {1, 9, 3, 3, 3, 3};
+        List<IdempotencyRecords> both =
+                List.of(new IdempotencyRecords(bounds), new IdempotencyRecords(bounds));
+        for (int i = 0; i < times.length; i++) {
+            both.get(i % 2).add(oldestFirst.get(i), proposed(TEXT), new Reply.Done(i), times[i]);
+        }
+
+        both.getFirst().merge(both.getLast(), 3);
+
+        assertEquals(
+                oldestFirst.subList(times.length - most, times.length),
+                oldestFirst.stream()
+                        .filter(it -> both.getFirst().find(it, proposed(TEXT)) != null)
+                        .toList());
     }
 }

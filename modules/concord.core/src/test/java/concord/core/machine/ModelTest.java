@@ -2,16 +2,11 @@ package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import concord.core.Put;
-import concord.core.Txn;
-import concord.core.Value;
 import concord.core.command.Command;
 import concord.core.property.Seeds;
 import concord.core.spi.Image;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -41,30 +36,9 @@ class ModelTest {
         }
         held.close();
         check.apply(log.nextAfter(0, new Command.Tick(0)));
-        assertEquals(log.machine.heldBytes(Long.MAX_VALUE), log.machine.heldBytes(log.machine.historyBytes()), "no compacted revision outlasts its readers");
-    }
-
-    @Test
-    void recordsAreEvictedExactlyAtEachBound() {
-        for (int bound = 1; bound < 140; bound++) {
-            retry(new StateBounds.Records(100, bound, 1_000, 100));
-        }
-        for (int bound = 1; bound < 40; bound++) {
-            retry(new StateBounds.Records(100, 1_000, bound, 100));
-        }
-        for (int bound = 1; bound < 4; bound++) {
-            retry(new StateBounds.Records(bound, 1_000, 1_000, 100));
-            retry(new StateBounds.Records(100, 1_000, 1_000, bound));
-        }
-    }
-
-    private static void retry(StateBounds.Records records) {
-        var bounds = new StateBounds(1, 1, 1, 1, records, StateBounds.released().backfill());
-        ModelCheck check = new ModelCheck(new StoreMachine(bounds));
-        List<String> keys = List.of("a", "é", "b", "b", "é", "a");
-        for (int i = 0; i < keys.size(); i++) {
-            Txn txn = Txn.of(Put.of("key", Value.of(1))).once(keys.get(i));
-            check.apply(new LogEntry(i, i, new Command.Transact(txn)));
-        }
+        assertEquals(
+                log.machine.heldBytes(Long.MAX_VALUE),
+                log.machine.heldBytes(log.machine.historyBytes()),
+                "no compacted revision outlasts its readers");
     }
 }

@@ -16,6 +16,7 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.command.Command;
+import concord.core.command.Reply;
 import concord.core.spi.Image;
 import concord.core.spi.Position;
 import concord.core.spi.Surroundings;
@@ -30,6 +31,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A history that replaces a lost one repeats none of its revisions or lease ids.
@@ -187,5 +189,46 @@ class NewHistoryTest {
 
     private static Command put(int value) {
         return new Command.Write(Put.of("key", Value.of(value)));
+    }
+
+    /// Members of different releases must choose the same revision.
+    @ParameterizedTest
+    @CsvSource({
+        "6, 1735689600001999, 0, 2, 1735689600002000",
+        "6, 1735689600002000, 0, 2, 1735690600002000",
+        "7, 99, 0, 2, 100",
+        "7, 100, 0, 2, 1000000200",
+        "7, 50, 1, 3, 150",
+        "7, 51, 1, 3, 1000000151",
+        "7, 51, 3, 1, 1000000051",
+        "7, 99999999999999, 0, 2, 100001000000099",
+        "7, 100000000000000, 0, 2, 1735689600002000"
+    })
+    void theFirstRevisionOnEitherSideOfEachRule(
+            int format, long known, long then, long now, long first) {
+        long start = Instant.parse("2025-01-01T00:00:00Z").toEpochMilli();
+        assertEquals(first, NewHistory.firstRevision(format, known, start + then, start + now));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 3", "6, 1000", "7, 1000000002"})
+    void aRestoreFollowsTheRuleOfItsFormat(int format, long first) throws IOException {
+        Position at = new Position(1, 0, 1);
+        StoreMachine source = new StoreMachine();
+        new LogEntry(at, format, List.of(put(1), put(2))).ride(source);
+
+        LogEntry restore = new LogEntry(at, format, Images.steps(Images.backup(source), 1_000));
+        assertEquals(new Reply.Counted(1, first), restore.ride(new StoreMachine()).getLast());
+    }
+
+    @Test
+    void continuingTakesARevisionUnlessTheHistoryIsAlreadyFarEnoughAbove() {
+        Command above = new Command.ContinueAbove(0);
+        List<Reply> replies =
+                new LogEntry(0, 0, above, above, put(1), new Command.ContinueAbove(1))
+                        .ride(new StoreMachine());
+
+        assertEquals(new Reply.Done(NewHistory.MARGIN), replies.get(1));
+        assertEquals(new Reply.Done(NewHistory.MARGIN + 2), replies.getLast());
     }
 }

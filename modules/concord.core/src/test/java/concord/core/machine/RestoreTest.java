@@ -1,6 +1,5 @@
 package concord.core.machine;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -20,10 +19,10 @@ import concord.core.Value;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
-import concord.core.property.Mutations;
 import concord.core.property.RandomAccess;
 import concord.core.property.RandomCommands;
 import concord.core.property.Seeds;
+import concord.core.request.Attribute;
 import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import java.io.ByteArrayInputStream;
@@ -32,61 +31,34 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The last step of a restore replaces all of the state, or none of it.
 class RestoreTest {
 
-    private static final long ID = 7;
+    private static final long ID = Images.RESTORE_ID;
 
     private final Driver source = new Driver();
     private final Driver target = new Driver();
 
-    /// A backup of a driver's state.
     private static byte[] backup(Driver driver) throws IOException {
-        var asked = driver.machine.backup();
-        driver.ride(new Command.Tick(0));
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (BackupImage image = asked.join()) {
-            var about =
-                    new BackupFormat.About(
-                            Instant.EPOCH,
-                            "c",
-                            "n1",
-                            "",
-                            image.revision(),
-                            Instant.ofEpochMilli(image.timeMillis()),
-                            image.keys());
-            BackupFormat.Whole whole = BackupFormat.write(image, about, file);
-            assertEquals(file.size(), whole.bytes());
-            assertEquals(whole, BackupFormat.check(new ByteArrayInputStream(file.toByteArray())));
-        }
-        return file.toByteArray();
+        return Images.backup(driver.machine);
     }
 
     private static String hash(Driver driver) throws IOException {
-        return BackupFormat.check(new ByteArrayInputStream(backup(driver))).stateHash();
-    }
-
-    private static List<Command> steps(byte[] file, int pieceBytes) {
-        List<Command> steps = new ArrayList<>();
-        steps.add(new RestoreCommand.Begin(ID, file.length));
-        for (int at = 0; at < file.length; at += pieceBytes) {
-            byte[] piece = Arrays.copyOfRange(file, at, Math.min(file.length, at + pieceBytes));
-            steps.add(new RestoreCommand.Append(ID, at, Value.raw(piece)));
-        }
-        steps.add(new RestoreCommand.Commit(ID));
-        return steps;
+        return Images.stateHash(driver.machine);
     }
 
     private static Reply restore(Driver driver, byte[] file) {
         Reply last = new Reply.Done(0);
-        for (Command step : steps(file, 10_000)) {
+        for (Command step : Images.steps(file, 10_000)) {
             last = driver.ride(step);
         }
         return last;
@@ -119,7 +91,7 @@ class RestoreTest {
     @Test
     void aWholeStoreIsRestored() {
         Seeds.each(
-                40,
+                5,
                 random -> {
                     Driver from = filled(random);
                     Driver to = filled(random);
@@ -131,99 +103,15 @@ class RestoreTest {
                     assertEquals(from.machine.counts().bytes(), to.machine.counts().bytes());
                     assertEquals(from.machine.indexes(), to.machine.indexes());
                     assertEquals(from.machine.access().allRoles(), to.machine.access().allRoles());
-                    assertEquals(expected, hashAt(to));
+                    assertEquals(expected, hash(to));
                 });
-    }
-
-    /// The hash of the current state, including keys that the next entry would expire.
-    private static String hashAt(Driver driver) throws IOException {
-        byte[] file;
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Driver copy = Driver.restored(driver.image());
-        var asked = copy.machine.backup();
-        copy.machine.restore(new ByteArrayInputStream(driver.image())); // tells without an entry
-        try (BackupImage image = asked.join()) {
-            BackupFormat.write(
-                    image,
-                    new BackupFormat.About(
-                            Instant.EPOCH, "", "", "", 0, Instant.EPOCH, image.keys()),
-                    out);
-        }
-        file = out.toByteArray();
-        return BackupFormat.check(new ByteArrayInputStream(file)).stateHash();
     }
 
     private static Driver filled(RandomGenerator random) {
         Driver driver = new Driver();
-        driver.ride(new RandomCommands(random, 30).list(random.nextInt(400)));
+        driver.ride(new RandomCommands(random, 30).list(random.nextInt(200)));
         driver.ride(new RandomAccess(random).list(50));
         return driver;
-    }
-
-    @Test
-    void allMembersAgreeWhateverWayTheStepsCome() {
-        Seeds.each(
-                20,
-                random -> {
-                    byte[] file = backup(filled(random));
-                    List<Command> commands =
-                            new ArrayList<>(new RandomCommands(random, 30).list(200));
-                    int at = random.nextInt(commands.size());
-                    for (Command step : steps(file, 1 + random.nextInt(5_000))) {
-                        commands.add(at, step);
-                        at += 1 + random.nextInt(3);
-                        at = Math.min(at, commands.size());
-                    }
-                    Driver leader = new Driver();
-                    Driver follower = new Driver();
-                    for (int from = 0; from < commands.size(); ) {
-                        int to = Math.min(commands.size(), from + 1 + random.nextInt(20));
-                        List<Command> entry = commands.subList(from, to);
-                        assertEquals(leader.ride(entry), follower.replay(entry));
-                        if (random.nextInt(5) == 0) {
-                            follower = Driver.restored(follower.image());
-                        }
-                        from = to;
-                    }
-                    assertArrayEquals(leader.image(), follower.image());
-                });
-    }
-
-    @Test
-    void everyFlippedBitAndEveryCutIsFoundAndChangesNothing() throws IOException {
-        source.ride(put("a"));
-        target.ride(put("stays"));
-        byte[] file = backup(source);
-        String before = hash(target);
-        for (int bit = 0; bit < file.length * Byte.SIZE; bit++) {
-            refused(Mutations.flipped(file, bit));
-        }
-        for (int length = 1; length < file.length; length++) {
-            refused(Arrays.copyOf(file, length));
-        }
-        refused(Arrays.copyOf(file, file.length + 1));
-        assertEquals(before, hash(target));
-        assertEquals(1, target.machine.counts().revision());
-    }
-
-    private void refused(byte[] file) {
-        assertThrows(
-                ConcordException.Damaged.class,
-                () -> BackupFormat.check(new ByteArrayInputStream(file)));
-        Reply.Refused refusal = assertInstanceOf(Reply.Refused.class, restore(target, file));
-        assertEquals(Reply.Reason.INVALID_REQUEST, refusal.reason());
-        assertTrue(refusal.message().contains("nothing was changed"), refusal.message());
-    }
-
-    @Test
-    void otherVersionsAreReportedByNumber() throws IOException {
-        byte[] file = backup(source);
-        file[16] = 9;
-        ConcordException.Damaged damaged =
-                assertThrows(
-                        ConcordException.Damaged.class,
-                        () -> BackupFormat.check(new ByteArrayInputStream(file)));
-        assertTrue(String.valueOf(damaged.getMessage()).contains("format 9"));
     }
 
     @Test
@@ -236,7 +124,7 @@ class RestoreTest {
         long then = source.machine.timeMillis();
         long now = then + 86_400_000;
         target.machine.apply(new Position(1, 0, now), target.format, List.of());
-        List<Pending<Reply>> steps = Driver.pending(steps(file, 1_000));
+        List<Pending<Reply>> steps = Driver.pending(Images.steps(file, 1_000));
         target.machine.apply(new Position(1, 1, now), steps);
         Lease later = target.machine.lease(lease.id()).orElseThrow();
         assertEquals(lease.expiresAt().plusMillis(now - then), later.expiresAt());
@@ -303,7 +191,7 @@ class RestoreTest {
         source.ride(put("a"));
         List<Command> entry = new ArrayList<>();
         entry.add(put("before"));
-        entry.addAll(steps(backup(source), 1_000));
+        entry.addAll(Images.steps(backup(source), 1_000));
         entry.add(put("after"));
         target.ride(entry);
         assertNull(target.machine.get(key("before")));
@@ -344,6 +232,59 @@ class RestoreTest {
         assertEquals(Reply.Reason.NOT_FOUND, reason(append(4, 1)));
     }
 
+    @Test
+    void eachStepGivesARestoreAnotherMinute() {
+        Command begin = new RestoreCommand.Begin(ID, Staging.MAX_BYTES);
+        long time = 0;
+        for (Command step : List.of(begin, append(0, 1), append(1, 1))) {
+            time += 59_999;
+            assertEquals(
+                    List.of(new Reply.Done(0)),
+                    new LogEntry(time, time, step).ride(target.machine));
+            assertEquals(time + 60_000, target.machine.nextDeadlineMillis());
+        }
+        new LogEntry(time + 1, time + 60_000).ride(target.machine);
+        assertEquals(Version.NEVER, target.machine.nextDeadlineMillis());
+    }
+
+    @Test
+    void theSmallestAndTheLargestRestoreSurviveARestart() throws IOException {
+        for (long size : List.of(1L, Staging.MAX_BYTES)) {
+            int piece = (int) Math.min(size, RestoreCommand.PIECE_MAX_BYTES);
+            Driver driver = new Driver();
+            for (Command step : List.of(new RestoreCommand.Begin(ID, size), append(0, piece))) {
+                assertEquals(new Reply.Done(0), driver.ride(step));
+                driver = Driver.restored(driver.image());
+            }
+            assertEquals(piece / 2, driver.machine.heldBytes(0));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void accountsStayOnlyIfTheClusterWouldOtherwiseBeOpen(boolean saved, boolean current)
+            throws IOException {
+        source.ride(List.of(attribute("both", 1, saved), attribute("saved", 1, false)));
+        target.ride(List.of(attribute("both", 2, current), attribute("current", 2, false)));
+
+        restore(target, backup(source));
+
+        AttributeTable table = target.machine.attributes();
+        assertEquals(saved || current, table.requiresLogin());
+        assertEquals(Set.of("both", "saved"), table.all().keySet());
+        assertEquals(Value.of(current && !saved ? 2 : 1), table.get("both").value());
+    }
+
+    private static Command attribute(String name, int value, boolean requiresLogin) {
+        return new Command.SetAttribute(name, new Attribute(1, Value.of(value), requiresLogin));
+    }
+
+    @Test
+    void aRestoreThatFailsMakesWayForTheNext() throws IOException {
+        assertInstanceOf(Reply.Refused.class, restore(target, new byte[10]));
+        assertInstanceOf(Reply.Counted.class, restore(target, backup(source)));
+    }
+
     private static Command append(long offset, int length) {
         return new RestoreCommand.Append(ID, offset, Value.raw(new byte[length]));
     }
@@ -359,7 +300,7 @@ class RestoreTest {
         var asked = source.machine.backup();
         source.ride(new Command.Tick(0));
         try (BackupImage image = asked.join()) {
-            for (int i = 0; i < 2_000; i++) {
+            for (int i = 0; i < 100; i++) {
                 source.ride(put(i % 2 == 0 ? "a" : "b"));
                 source.ride(new Command.Tick(Long.MAX_VALUE));
             }

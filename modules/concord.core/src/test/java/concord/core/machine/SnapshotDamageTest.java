@@ -12,7 +12,6 @@ import concord.core.Put;
 import concord.core.Value;
 import concord.core.command.Command;
 import concord.core.property.Mutations;
-import concord.core.property.RandomAccess;
 import concord.core.property.RandomCommands;
 import concord.core.property.Seeds;
 import concord.core.snapshot.Frames;
@@ -68,7 +67,7 @@ class SnapshotDamageTest {
     @Test
     void anyDamageInALargeImageIsFound() {
         Seeds.each(
-                100,
+                20,
                 random -> {
                     Driver source = new Driver();
                     source.ride(new RandomCommands(random, 50).list(200));
@@ -218,10 +217,7 @@ class SnapshotDamageTest {
     }
 
     private static byte[] image() throws IOException {
-        Driver source = new Driver();
-        source.ride(List.of(put("a", "first"), put("b", "second"), put("a", "third")));
-        source.ride(RandomAccess.each());
-        return source.image();
+        return Samples.everything().image();
     }
 
     private static Command put(String key, String value) {

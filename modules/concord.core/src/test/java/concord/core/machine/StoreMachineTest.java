@@ -1,18 +1,30 @@
 package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Delete;
+import concord.core.Index;
 import concord.core.Key;
 import concord.core.Put;
+import concord.core.Query;
 import concord.core.Value;
 import concord.core.command.Codec;
 import concord.core.command.Command;
+import concord.core.command.Reply;
+import concord.core.spi.Machine;
+import concord.core.spi.Origin;
 import concord.core.spi.Position;
+import concord.core.spi.Proposal;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +85,88 @@ class StoreMachineTest {
         assertEquals(new StoreMachine.Counts(3, 0, 0), driver.machine.counts());
         driver.ride(new Command.Write(Delete.of(Key.of("four"))));
         assertEquals(new StoreMachine.Counts(3, 0, 0), driver.machine.counts());
+    }
+
+    @Test
+    void everyKnownFormatIsAppliedAndTheNewestSoFarIsReached() {
+        for (int format = Codec.OLDEST_FORMAT; format <= machine.commandFormat(); format++) {
+            assertEquals(
+                    2,
+                    machine.apply(
+                            new Position(1, format, 0),
+                            format,
+                            Driver.encoded(List.of(PUT, DELETE))));
+            assertEquals(Math.max(Machine.FIRST_FORMAT, format), machine.reachedFormat());
+        }
+        machine.apply(new Position(1, 100, 0), Codec.OLDEST_FORMAT, List.of());
+        assertEquals(Codec.FORMAT, machine.reachedFormat());
+    }
+
+    /// Other numbers would need a new command format.
+    @Test
+    void theBoundsAreThoseOfEarlierReleases() {
+        assertEquals(
+                new StateBounds(
+                        1_000,
+                        10_000,
+                        1_000,
+                        1_000,
+                        new StateBounds.Records(100_000, 67_108_864, 1_048_576, 900_000),
+                        new StateBounds.Backfill(1_000, 1_048_576)),
+                machine.bounds());
+    }
+
+    @Test
+    void onlyEntriesWithAnOriginAreDeduplicated() {
+        for (Origin origin : List.of(Origin.NONE, new Origin("n1", 1, 1))) {
+            assertTrue(machine.admit(origin));
+            assertEquals(!origin.isKnown(), machine.admit(origin));
+        }
+    }
+
+    @Test
+    void aListenerSeesEachNewState() throws IOException {
+        byte[] empty = Images.snapshot(machine);
+        List<Long> seen = new ArrayList<>();
+        machine.onApplied(() -> seen.add(machine.counts().revision()));
+
+        machine.apply(FIRST, Driver.pending(List.of(PUT, DELETE)));
+        machine.restore(new ByteArrayInputStream(empty));
+
+        assertEquals(List.of(2L, 0L), seen);
+    }
+
+    @Test
+    void onlyABlockedCallerAppliesAndOnlyWhatNeedsLittleStack() {
+        Command deep = new Command.DeleteWhere(Query.all());
+        assertTrue(machine.mayApplyOnCaller(new Pending<>(PUT, it -> it, null)));
+        assertFalse(machine.mayApplyOnCaller(new Pending<>(PUT, it -> it, Duration.ofDays(1))));
+        assertFalse(machine.mayApplyOnCaller(new Pending<>(deep, it -> it, null)));
+
+        new LogEntry(0, 0, new Command.CreateIndex(Index.of("n", "/n"))).ride(machine);
+        assertFalse(machine.mayApplyOnCaller(new Pending<>(PUT, it -> it, null)));
+    }
+
+    @Test
+    void aProposalEndsWithItsReplyOrTheFailureThatItStandsFor() {
+        List<Pending<Reply>> all =
+                Driver.pending(List.of(new Command.Tick(0), new Command.Revoke(1), PUT));
+        machine.apply(FIRST, all.subList(0, 2));
+        all.forEach(Proposal::complete);
+
+        assertEquals(new Reply.Done(0), all.get(0).resultNow());
+        assertInstanceOf(ConcordException.NotFound.class, all.get(1).exceptionNow());
+        assertInstanceOf(ConcordException.Internal.class, all.get(2).exceptionNow());
+    }
+
+    @Test
+    void aProposalGivesTheEngineItsCommand() {
+        for (Pending<Reply> proposal : Driver.pending(List.of(PUT, DELETE))) {
+            ByteBuffer bytes = ByteBuffer.allocate(proposal.length());
+            proposal.writeTo(bytes);
+
+            assertEquals(proposal.command(), Codec.readCommand(bytes.flip()));
+            assertEquals(proposal.command().equals(PUT), proposal.addsData());
+        }
     }
 }
