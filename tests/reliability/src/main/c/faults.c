@@ -1,6 +1,6 @@
 /*
- * What a machine can do to a process: a wall clock that jumps, a disk that is slow, fails, or says
- * that it has written what it has not, an end between two renames. Preloaded into a member; the harness tells it what to do
+ * What a machine can do to a process: a wall clock that jumps, a disk that is slow or fails,
+ * an end between two renames. Preloaded into a member; the harness tells it what to do
  * through a file that both map, FAULTS_CONTROL, and that survives kill -9.
  *
  * For every file below FAULTS_DIRECTORY it keeps there which bytes were written and not yet
@@ -34,7 +34,7 @@ struct control {
     int32_t sync_delay_millis;
     int32_t syncs_fail;
     int32_t writes_fail;
-    int32_t syncs_do_nothing;
+    int32_t padding;
     int64_t syncs;
     int64_t writes;
     int64_t clock_reads;
@@ -163,16 +163,15 @@ static int synced(int fd, int (*sync)(int)) {
     if (!control) return sync(fd);
     pthread_mutex_lock(&lock);
     struct file *file = find(fd, 1);
-    int nothing = 0, fails = 0, delay = 0;
+    int fails = 0, delay = 0;
     if (file) {
         control->syncs++;
-        nothing = control->syncs_do_nothing;
         fails = control->syncs_fail;
         delay = control->sync_delay_millis;
         if (fails == FAIL_AND_DROP) {
             extend(&file->cached_from, &file->cached_to, file->dirty_from, file->dirty_to);
             file->dirty_from = file->dirty_to = 0;
-        } else if (!nothing && !fails) {
+        } else if (!fails) {
             extend(&file->syncing_from, &file->syncing_to, file->dirty_from, file->dirty_to);
             file->dirty_from = file->dirty_to = 0;
         }
@@ -187,7 +186,6 @@ static int synced(int fd, int (*sync)(int)) {
         errno = EIO;
         return -1;
     }
-    if (nothing) return 0;
     int result = sync(fd);
     int error = errno;
     if (file) {

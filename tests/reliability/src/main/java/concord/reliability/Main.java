@@ -62,7 +62,7 @@ public final class Main {
                             plan.applications().get(),
                             Duration.ofSeconds(plan.seconds()));
                 }
-            } else if (plan.sabotage() != Sabotage.EARLY_VOTE && open(world, plan, report)) {
+            } else if (open(world, plan, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     VisibleIsDurable.check(world, report, new SplittableRandom(plan.seed()));
                 }
@@ -76,13 +76,7 @@ public final class Main {
 
     private static World.Config config(Path root, Plan plan) {
         Path here = root.resolve("tests/reliability");
-        String broken =
-                switch (plan.sabotage()) {
-                    case NO_BARRIER -> "no-barrier";
-                    case WALL_CLOCK_EXPIRY -> "wall-clock-expiry";
-                    case BLIND_REENTRY -> "blind-reentry";
-                    case NONE, NO_FSYNC, EARLY_VOTE -> "none";
-                };
+
         List<String> settings =
                 new ArrayList<>(
                         plan.autopilot()
@@ -92,11 +86,7 @@ public final class Main {
                                         List.of(
                                                 "--limits-operation-timeout=2s",
                                                 "--snapshot-log-bytes=1MiB")));
-        if (plan.sabotage() == Sabotage.NO_FSYNC) {
-            // Without syncs, an election would lose the vote, and no member would open to be read.
-            settings.add("--raft-election-timeout=3s");
-        }
-        settings.add("--agent-broken=" + broken);
+        settings.add("--agent-broken=" + plan.sabotage());
         return new World.Config(
                 plan.members(),
                 plan.autopilot().isPresent(),
@@ -111,7 +101,7 @@ public final class Main {
     private static void rebuildFirstMember(World world, Plan plan, Report report) {
         Probe probe = new Probe(world.machines());
         Scene scene = plan.scene(world, probe, report, new SplittableRandom(plan.seed()));
-        new FirstMember(scene, plan.sabotage() == Sabotage.EARLY_VOTE).run();
+        new FirstMember(scene).run();
     }
 
     private static boolean open(World world, Plan plan, Report report) {
@@ -132,9 +122,6 @@ public final class Main {
                 return false;
             }
         }
-        // Disable fsync only now: a cluster that was never formed durably proves nothing.
-        boolean skipsSyncs = plan.sabotage() == Sabotage.NO_FSYNC;
-        world.machines().forEach(machine -> machine.skipSyncs(skipsSyncs));
         report.event("all members serve");
         return true;
     }
@@ -152,7 +139,7 @@ public final class Main {
             List<Fault> faults =
                     plan.sabotage() == Sabotage.NONE
                             ? schedule.next(period, random.split())
-                            : Schedule.revealing(plan.sabotage());
+                            : Schedule.revealingStaleReads();
             report.event("period " + number + ": " + faults);
             new Period(targets, plan, report, probe, number, random.split())
                     .run(

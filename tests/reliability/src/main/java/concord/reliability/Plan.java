@@ -178,9 +178,6 @@ record Plan(
                 throw new ParameterException(
                         line, "--largest must be 4 to 50, not " + options.largest);
             }
-            if (options.bug != Sabotage.NONE && options.bug != Sabotage.NO_BARRIER) {
-                throw new ParameterException(line, "--autopilot can plant only no-barrier");
-            }
             faults.retainAll(Trouble.KINDS);
             autopilot =
                     Optional.of(
@@ -212,9 +209,7 @@ record Plan(
 
     /// Whether the run begins with the fault `first-member`.
     boolean rebuildsFirstMember() {
-        return members > 1
-                && (sabotage == Sabotage.EARLY_VOTE
-                        || (sabotage == Sabotage.NONE && faults.contains(FaultKind.FIRST_MEMBER)));
+        return members > 1 && sabotage == Sabotage.NONE && faults.contains(FaultKind.FIRST_MEMBER);
     }
 
     /// Whether every build in the run can open an etcd port.

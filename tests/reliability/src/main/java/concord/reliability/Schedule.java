@@ -87,19 +87,15 @@ final class Schedule {
     }
 
     /// Returns faults that expose the injected bug.
-    static List<Fault> revealing(Sabotage sabotage) {
-        return switch (sabotage) {
-            case NONE, EARLY_VOTE -> List.of();
-            case BLIND_REENTRY -> repeated(4, FaultKind.PAUSE, Duration.ofSeconds(5));
-            case NO_BARRIER -> repeated(2, FaultKind.PARTITION, Duration.ofSeconds(5));
-            case WALL_CLOCK_EXPIRY -> repeated(2, FaultKind.CLOCK, Duration.ofSeconds(4));
-            // A second power loss might leave no member able to open and reveal the loss.
-            case NO_FSYNC -> repeated(1, FaultKind.ALL_KILL, Duration.ofSeconds(1));
-        };
-    }
-
-    private static List<Fault> repeated(int times, FaultKind kind, Duration length) {
-        Fault fault = new Fault(kind, OptionalInt.empty(), 0, length, Duration.ofSeconds(3), false);
-        return Collections.nCopies(times, fault);
+    static List<Fault> revealingStaleReads() {
+        return Collections.nCopies(
+                2,
+                new Fault(
+                        FaultKind.PARTITION,
+                        OptionalInt.empty(),
+                        0,
+                        Duration.ofSeconds(5),
+                        Duration.ofSeconds(3),
+                        false));
     }
 }

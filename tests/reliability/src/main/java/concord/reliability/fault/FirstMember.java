@@ -37,15 +37,12 @@ public final class FirstMember {
     private final Probe probe;
     private final Machine first;
     private final Machine second;
-    private final boolean isSabotaged;
 
-    /// @param isSabotaged whether the first member is made to forget that it has yet to catch up
-    public FirstMember(Scene scene, boolean isSabotaged) {
+    public FirstMember(Scene scene) {
         this.scene = scene;
         this.probe = scene.probe();
         this.first = scene.world().machines().get(0);
         this.second = scene.world().machines().get(1);
-        this.isSabotaged = isSabotaged;
     }
 
     /// Runs the scenario.
@@ -97,9 +94,6 @@ public final class FirstMember {
         first.kill();
         scene.world().network().unthrottle(second.number());
         scene.journal().event("kill -9 of n2, which leads, and of n1, which catches up");
-        if (isSabotaged) {
-            first.forgetCatchUp();
-        }
         first.start();
         second.start();
         return begun;

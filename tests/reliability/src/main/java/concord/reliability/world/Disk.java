@@ -19,7 +19,6 @@ final class Disk {
     private static final long SYNC_DELAY = 8;
     private static final long SYNCS_FAIL = 12;
     private static final long WRITES_FAIL = 16;
-    private static final long SYNCS_DO_NOTHING = 20;
     private static final long SYNCS = 24;
     private static final long CLOCK_READS = 40;
     private static final long RENAMES_LEFT = 48;
@@ -82,10 +81,6 @@ final class Disk {
 
     void writesFail(boolean fail) {
         page.set(INT, WRITES_FAIL, fail ? 1 : 0);
-    }
-
-    void syncsDoNothing(boolean nothing) {
-        page.set(INT, SYNCS_DO_NOTHING, nothing ? 1 : 0);
     }
 
     /// Kills the process after this many snapshot renames; 0 disables it.

@@ -190,13 +190,6 @@ public final class Machine {
         return Tools.contains(data().resolve(LOG), "log_");
     }
 
-    /// Makes the dead process take all of its log for its own, by resetting the index at which it
-    /// was added. The checksum in the second line goes.
-    public void forgetCatchUp() {
-        String file = data().resolve("formation").toString();
-        Tools.run("sed", "-i", "-E", "2d; s/(\"joinedAt\": ?)[0-9]+/\\10/", file);
-    }
-
     /// Removes only the dead process's log, snapshots and votes.
     public void loseLog() {
         Tools.empty(lost());
@@ -336,11 +329,6 @@ public final class Machine {
     public synchronized void dieAfterRenames(int count) {
         mayEnd |= count > 0;
         disk.dieAfterRenames(count);
-    }
-
-    /// Makes syncs report success without syncing.
-    public void skipSyncs(boolean skips) {
-        disk.syncsDoNothing(skips);
     }
 
     /// Whether clock and disk are under control, once the member is open.

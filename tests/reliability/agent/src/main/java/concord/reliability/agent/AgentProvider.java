@@ -27,8 +27,8 @@ public final class AgentProvider implements EndpointProvider {
             Setting.text(
                     "agent.broken",
                     "none",
-                    Pattern.compile("none|no-barrier|wall-clock-expiry|blind-reentry"),
-                    "none, no-barrier, wall-clock-expiry or blind-reentry",
+                    Pattern.compile("none|no-barrier"),
+                    "none or no-barrier",
                     "The bug that the agent injects.");
 
     /// Called by the service loader.
@@ -41,13 +41,7 @@ public final class AgentProvider implements EndpointProvider {
 
     @Override
     public Endpoint start(Settings settings, Concord concord) {
-        Fault fault =
-                switch (settings.get(BROKEN)) {
-                    case "no-barrier" -> Fault.NO_BARRIER;
-                    case "wall-clock-expiry" -> Fault.WALL_CLOCK_EXPIRY;
-                    case "blind-reentry" -> Fault.BLIND_REENTRY;
-                    default -> Fault.NONE;
-                };
+        Fault fault = settings.get(BROKEN).equals("no-barrier") ? Fault.NO_BARRIER : Fault.NONE;
         try {
             return Agent.listen(settings.get(HOST), settings.get(PORT), concord, fault);
         } catch (IOException e) {

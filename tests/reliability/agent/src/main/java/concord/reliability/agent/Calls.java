@@ -13,7 +13,6 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,23 +80,16 @@ final class Calls {
 
     private void get(JsonNode request, ObjectNode answer) {
         Key key = Shapes.key(request);
-        Optional<Entry> entry = reading(request).get(key).filter(this::isAlive);
+        Optional<Entry> entry = reading(request).get(key);
         entry.ifPresent(it -> Shapes.entry(it, answer));
-    }
-
-    private boolean isAlive(Entry entry) {
-        return fault != Fault.WALL_CLOCK_EXPIRY
-                || entry.expiresAt().isEmpty()
-                || Instant.now().isBefore(entry.expiresAt().get());
     }
 
     private void list(JsonNode request, ObjectNode answer) {
         var entries = answer.putObject("entries");
         try (Stream<Entry> found =
                 reading(request).stream(Range.prefix(request.path("prefix").asText()))) {
-            found.filter(this::isAlive)
-                    .forEach(entry ->
-                            Shapes.entry(entry, entries.putObject(entry.key().text().orElse(""))));
+            found.forEach(
+                    entry -> Shapes.entry(entry, entries.putObject(entry.key().text().orElse(""))));
         }
     }
 

@@ -48,7 +48,7 @@ final class Conversation implements AutoCloseable {
         this.store = concord.store();
         this.calls = new Calls(store, fault);
         this.clusterCalls = new ClusterCalls(concord);
-        this.holderCalls = new HolderCalls(store, fault);
+        this.holderCalls = new HolderCalls(store);
     }
 
     void run() throws IOException {

@@ -5,9 +5,5 @@ enum Fault {
     /// None.
     NONE,
     /// Strong reads skip the read barrier.
-    NO_BARRIER,
-    /// Expiry uses the wall clock of the serving member.
-    WALL_CLOCK_EXPIRY,
-    /// Locking a lost lock again succeeds.
-    BLIND_REENTRY
+    NO_BARRIER
 }

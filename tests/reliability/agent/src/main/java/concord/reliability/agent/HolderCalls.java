@@ -22,12 +22,10 @@ final class HolderCalls implements AutoCloseable {
     private record Hold(long token, BooleanSupplier isHeld, Runnable release) {}
 
     private final Store store;
-    private final Fault fault;
     private Optional<Hold> hold = Optional.empty();
 
-    HolderCalls(Store store, Fault fault) {
+    HolderCalls(Store store) {
         this.store = store;
-        this.fault = fault;
     }
 
     /// Executes a request. The answer has a `token` if the recipe says that it is held.
@@ -109,7 +107,7 @@ final class HolderCalls implements AutoCloseable {
             lock.unlock();
             return true;
         } catch (IllegalStateException lost) {
-            return fault == Fault.BLIND_REENTRY;
+            return false;
         }
     }
 
