@@ -9,6 +9,7 @@ import concord.raft.message.ClusterId;
 import concord.raft.net.FrameTransport;
 import concord.raft.peer.Peer;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.apache.ratis.metrics.impl.SyncMetrics;
 import org.apache.ratis.protocol.ClientId;
@@ -45,10 +47,19 @@ public final class RaftMember {
     private static final int PAUSE_MILLIS = 10;
 
     private final RaftPeerId peerId;
-    private final RaftServer server;
+    private final RaftServer.Builder builder;
     private final LeaderLog log;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
+
+    /// Keeps a close apart from the start, and guards [#isClosed].
+    private final ReentrantLock starting = new ReentrantLock();
+
+    private boolean isClosed;
+
+    /// Built only by [#start]: Ratis does not end the threads of a server that has never started.
+    private volatile @Nullable RaftServer server;
+
     private volatile @Nullable RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
 
@@ -60,14 +71,13 @@ public final class RaftMember {
         this.peerId = RaftPeerId.valueOf(settings.get(Settings.NODE_ID));
         this.log = new LeaderLog(machine, RatisConfiguration.uncommittedMaxBytes(settings));
         Files.createDirectories(directory);
-        this.server =
+        this.builder =
                 RaftServer.newBuilder()
                         .setServerId(peerId)
                         .setStateMachine(machine)
                         .setOption(RaftStorage.StartupOption.RECOVER)
                         .setProperties(RatisConfiguration.cluster(settings, directory))
-                        .setParameters(FrameTransport.parameters(transport))
-                        .build();
+                        .setParameters(FrameTransport.parameters(transport));
     }
 
     private static RaftGroupId groupId(ClusterId cluster) {
@@ -76,10 +86,44 @@ public final class RaftMember {
 
     /// Starts listening, and resumes the stored group if there is one.
     public void start() throws IOException {
-        for (RaftGroupId known : server.getGroupIds()) {
-            groupId = known; // it may have a leader before join is called
+        starting.lock();
+        try {
+            if (isClosed) {
+                throw new IOException("this member is closed");
+            }
+            RaftServer built = builder.build();
+            server = built;
+            for (RaftGroupId known : built.getGroupIds()) {
+                groupId = known; // it may have a leader before join is called
+                awaitGroup(built, known);
+            }
+            built.start();
+        } finally {
+            starting.unlock();
         }
-        server.start();
+    }
+
+    /// Waits through interrupts until Ratis has built a group. If one ended that wait in its
+    /// `start`, the server would count as never started.
+    private static void awaitGroup(RaftServer built, RaftGroupId group) throws IOException {
+        try {
+            built.getDivision(group);
+        } catch (InterruptedIOException e) {
+            Thread.interrupted();
+            try {
+                awaitGroup(built, group);
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private RaftServer server() throws IOException {
+        RaftServer now = server;
+        if (now == null) {
+            throw new IOException("this member has not started yet");
+        }
+        return now;
     }
 
     /// Joins a cluster whose files `DataDirectory.createGroup` has written.
@@ -91,18 +135,22 @@ public final class RaftMember {
         RaftGroupId id = groupId(cluster);
         groupId = id;
         boolean known = false;
-        for (RaftGroupId each : server.getGroupIds()) {
+        for (RaftGroupId each : server().getGroupIds()) {
             known |= each.equals(id);
         }
         if (!known) {
             RaftGroup group =
                     RaftGroup.valueOf(id, members.stream().map(Peer::toRaftPeer).toList());
             check(
-                    server.groupManagement(
-                            GroupManagementRequest.newAdd(
-                                    clientId, peerId, callIds.incrementAndGet(), group, false)));
+                    server().groupManagement(
+                                    GroupManagementRequest.newAdd(
+                                            clientId,
+                                            peerId,
+                                            callIds.incrementAndGet(),
+                                            group,
+                                            false)));
         }
-        RaftServer.Division joined = server.getDivision(id);
+        RaftServer.Division joined = server().getDivision(id);
         division = joined;
         SyncMetrics.listen(joined.getRaftLog(), onSync);
     }
@@ -127,7 +175,7 @@ public final class RaftMember {
         try {
             return now != null
                     ? now.getInfo().getCurrentTerm()
-                    : id == null ? 0 : server.getDivision(id).getInfo().getCurrentTerm();
+                    : id == null ? 0 : server().getDivision(id).getInfo().getCurrentTerm();
         } catch (IOException e) {
             return 0; // the group is gone, the member is being closed
         }
@@ -237,7 +285,7 @@ public final class RaftMember {
         }
         SetConfigurationRequest.Arguments arguments = to.replacing(Membership.of(from));
         try {
-            return server.setConfigurationAsync(
+            return server().setConfigurationAsync(
                             new SetConfigurationRequest(
                                     clientId,
                                     peerId,
@@ -255,7 +303,7 @@ public final class RaftMember {
     /// @param to null to step down, so that the others hold an election
     public CompletableFuture<Void> transfer(@Nullable String to, long limitMillis) {
         try {
-            return server.transferLeadershipAsync(
+            return server().transferLeadershipAsync(
                             new TransferLeadershipRequest(
                                     clientId,
                                     peerId,
@@ -341,10 +389,16 @@ public final class RaftMember {
 
     /// Closes the server. No entries are applied after this returns.
     public void close() {
+        starting.lock();
         try {
-            server.close();
+            isClosed = true;
+            if (server != null) {
+                server().close();
+            }
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "Raft did not shut down cleanly", e);
+        } finally {
+            starting.unlock();
         }
         RaftServer.Division now = division;
         if (now != null) {
