@@ -114,7 +114,7 @@ final class EngineParts {
                         logMachine::makeSnapshot,
                         observer);
         this.applied = new AppliedIndex(readCompleter);
-        this.check = new StateCheck(machine);
+        this.check = new StateCheck(machine, applied);
         this.watchdog = new Watchdog(node);
         this.settings = settings;
         this.surroundings = surroundings;

@@ -72,9 +72,7 @@ final class LogEvents implements LogListener {
 
     @Override
     public void onCheck(long index) {
-        if (parts.mode().isReplayed(index)) {
-            parts.check.skip(index);
-        } else {
+        if (!parts.mode().isReplayed(index)) { // else it was compared before this member restarted
             parts.check.at(index);
         }
     }

@@ -3,11 +3,13 @@ package concord.raft.apply;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
 import concord.core.value.Sha256;
+import concord.raft.read.AppliedIndex;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
@@ -25,9 +27,10 @@ public final class StateCheck implements AutoCloseable {
     /// The number of recent hashes retained.
     private static final int KEPT = 8;
 
-    private record Captured(long index, Image image) {}
+    private record Captured(long index, Image image, CompletableFuture<String> hash) {}
 
     private final Machine machine;
+    private final AppliedIndex applied;
     private final ConcurrentSkipListMap<Long, CompletableFuture<String>> hashes =
             new ConcurrentSkipListMap<>();
     private final AtomicReference<@Nullable Captured> next = new AtomicReference<>();
@@ -35,13 +38,17 @@ public final class StateCheck implements AutoCloseable {
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().daemon().name("concord-check").factory());
 
-    public StateCheck(Machine machine) {
+    /// @param applied passes an index only after [#at] was called for it
+    public StateCheck(Machine machine, AppliedIndex applied) {
         this.machine = machine;
+        this.applied = applied;
     }
 
     /// Hashes the state, which is at this index. Called on the apply thread.
     public void at(long index) {
-        Captured overtaken = next.getAndSet(new Captured(index, machine.capture()));
+        Captured captured = new Captured(index, machine.capture(), new CompletableFuture<>());
+        hashes.put(index, captured.hash);
+        Captured overtaken = next.getAndSet(captured);
         if (overtaken == null) {
             thread.execute(this::hashNext);
         } else {
@@ -50,34 +57,25 @@ public final class StateCheck implements AutoCloseable {
         trim();
     }
 
-    /// Skips a replayed check, which was compared before this member restarted.
-    public void skip(long index) {
-        refuse(index);
-        trim();
-    }
-
     private void hashNext() {
         Captured captured = next.getAndSet(null);
         if (captured == null) {
             return;
         }
-        CompletableFuture<String> hash = of(captured.index);
         try (Image image = captured.image) {
-            hash.complete(hash(image));
+            captured.hash.complete(hash(image));
         } catch (IOException | RuntimeException e) {
-            hash.completeExceptionally(e);
+            captured.hash.completeExceptionally(e);
         }
     }
 
-    private void drop(Captured captured) {
+    private static void drop(Captured captured) {
         captured.image.close();
-        refuse(captured.index);
+        captured.hash.completeExceptionally(notHashed(captured.index));
     }
 
-    private void refuse(long index) {
-        of(index)
-                .completeExceptionally(
-                        new IllegalStateException("the state at " + index + " was not hashed"));
+    private static IllegalStateException notHashed(long index) {
+        return new IllegalStateException("the state at " + index + " was not hashed");
     }
 
     private void trim() {
@@ -86,9 +84,13 @@ public final class StateCheck implements AutoCloseable {
         }
     }
 
-    /// The hash at an index; completes after this member reaches it.
+    /// The hash at an index; completes after this member reaches it. Fails if it has passed that
+    /// index without a hash, in a snapshot or a replay, or has forgotten the hash.
     public CompletableFuture<String> of(long index) {
-        return hashes.computeIfAbsent(index, absent -> new CompletableFuture<>());
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        applied.await(index, reached);
+        return reached.thenCompose(ignored ->
+                Optional.ofNullable(hashes.get(index)).orElseThrow(() -> notHashed(index)));
     }
 
     private static String hash(Image image) throws IOException {

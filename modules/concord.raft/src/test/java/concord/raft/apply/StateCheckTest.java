@@ -11,6 +11,7 @@ import concord.core.spi.Origin;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
 import concord.raft.Durable;
+import concord.raft.read.AppliedIndex;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -27,7 +28,8 @@ class StateCheckTest {
 
     private final List<State> captured = new ArrayList<>();
     private final CompletableFuture<Void> go = new CompletableFuture<>();
-    private final StateCheck check = new StateCheck(new Empty());
+    private final AppliedIndex applied = new AppliedIndex(Runnable::run);
+    private final StateCheck check = new StateCheck(new Empty(), applied);
 
     @AfterEach
     void close() {
@@ -42,6 +44,7 @@ class StateCheckTest {
         check.at(20);
         check.at(30);
         check.at(40);
+        applied.advance(40);
         assertEquals(
                 List.of(false, true, true, false), captured.stream().map(State::isClosed).toList());
         assertThrows(CompletionException.class, () -> check.of(20).join());
@@ -51,13 +54,26 @@ class StateCheckTest {
     }
 
     @Test
-    void aSkippedStateIsNotCapturedAndARequestForItFails() {
+    void aRequestForAStateThatASnapshotHasSkippedFails() {
         CompletableFuture<String> asked = check.of(10);
-        check.skip(10);
-        assertEquals(List.of(), captured);
+        applied.advance(15);
+
         assertTrue(asked.isCompletedExceptionally());
         assertTrue(check.of(10).isCompletedExceptionally());
         assertFalse(check.of(20).isDone());
+    }
+
+    @Test
+    void aRequestForAForgottenHashFails() {
+        go.complete(null);
+        for (int index = 1; index <= 9; index++) {
+            CompletableFuture<String> asked = check.of(index);
+            check.at(index);
+            applied.advance(index);
+            asked.join();
+        }
+        assertTrue(check.of(1).isCompletedExceptionally());
+        assertEquals(check.of(9).resultNow(), check.of(2).resultNow());
     }
 
     @Test
