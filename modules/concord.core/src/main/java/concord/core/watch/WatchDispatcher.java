@@ -88,9 +88,9 @@ public final class WatchDispatcher implements AutoCloseable {
         if (place.remove(subscription)) {
             size--;
             watched = size > 0;
-            if (place.isEmpty()) {
-                prune(range);
-            }
+        }
+        if (place.isEmpty()) {
+            prune(range); // also after a second close, whose lookup has added a table
         }
     }
 
