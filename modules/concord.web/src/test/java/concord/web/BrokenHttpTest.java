@@ -69,6 +69,18 @@ class BrokenHttpTest {
     }
 
     @Test
+    void aBodyHasAtMost64Trailers() throws IOException {
+        String put =
+                "PUT /api/v1/kv/trailers HTTP/1.1\nHost: test\nContent-Type: application/octet-stream\n"
+                        + "Transfer-Encoding: chunked\n\n1\na\n0\n"
+                        + "a: b\n".repeat(64);
+        try (Wire wire = server.wire()) {
+            assertEquals(200, wire.send(put + "\n").receive().status());
+        }
+        isRefused(put + "a: b\n\n");
+    }
+
+    @Test
     void aLineOfABodyThatDoesNotEnd() throws IOException {
         isRefused(
                 "PUT /api/v1/kv/a HTTP/1.1\nHost: test\nContent-Type: application/octet-stream\n"

@@ -219,6 +219,7 @@ public final class GroupCommitter {
     public void beginSession(long higher) {
         lock.lock();
         try {
+            assert connection == null : "no batch is renumbered while it may be sent";
             inFlight.begin(higher);
         } finally {
             lock.unlock();

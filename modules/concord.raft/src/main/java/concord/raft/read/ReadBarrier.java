@@ -106,8 +106,12 @@ public final class ReadBarrier implements AutoCloseable {
         this.completer = completer;
         this.limit = limit;
         this.waits = waits;
-        this.terms = new TermCheck(links, raft::recognises, limit);
         RequestCoalescer.Timer timer = links.loop()::schedule;
+        this.terms =
+                new TermCheck(
+                        voter -> links.term(voter, run -> raft.recognises(voter.id(), run), limit),
+                        links.loop(),
+                        timer);
         this.leaderRounds = new RequestCoalescer<>(() -> ask(Consistency.LEADER), timer);
         this.strongRounds = new RequestCoalescer<>(() -> ask(Consistency.STRONG), timer);
     }

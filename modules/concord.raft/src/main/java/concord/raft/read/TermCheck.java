@@ -1,14 +1,13 @@
 package concord.raft.read;
 
-import concord.raft.peer.Links;
 import concord.raft.peer.Peer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The leader's round of a strong read: it asks voters whether they are in a newer term.
@@ -19,17 +18,20 @@ final class TermCheck {
 
     private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final Links links;
-    private final BiPredicate<String, String> recognises;
-    private final Duration limit;
+    private final Function<Peer, CompletableFuture<Long>> question;
+    private final Executor loop;
+    private final RequestCoalescer.Timer timer;
     private volatile List<Peer> quickest = List.of();
 
-    /// @param limit the timeout of one request
-    /// @param recognises see [ReadBarrier.Raft#recognises]
-    TermCheck(Links links, BiPredicate<String, String> recognises, Duration limit) {
-        this.links = links;
-        this.recognises = recognises;
-        this.limit = limit;
+    /// @param question asks a voter for its term; its future must eventually complete
+    /// @param loop the network's thread, on which the timer runs too
+    TermCheck(
+            Function<Peer, CompletableFuture<Long>> question,
+            Executor loop,
+            RequestCoalescer.Timer timer) {
+        this.question = question;
+        this.loop = loop;
+        this.timer = timer;
     }
 
     /// Completes when a majority of each voterSet confirms that it is in no newer term.
@@ -55,7 +57,7 @@ final class TermCheck {
                     new IllegalStateException("the addresses of a majority are unknown"));
         }
         Round round = new Round(voters, voterSet.needed(), term);
-        links.loop().execute(round::begin);
+        loop.execute(round::begin);
         return round.done;
     }
 
@@ -81,7 +83,7 @@ final class TermCheck {
             List<Peer> first = quickest;
             if (first.size() == needed && unasked.containsAll(first)) {
                 unasked.removeAll(first);
-                stopTimer = links.loop().schedule(this::askRest, LATE_NANOS);
+                stopTimer = timer.schedule(this::askRest, LATE_NANOS);
                 first.forEach(this::ask);
             } else {
                 askRest();
@@ -96,9 +98,9 @@ final class TermCheck {
 
         private void ask(Peer voter) {
             var unused =
-                    links.term(voter, run -> recognises.test(voter.id(), run), limit)
+                    question.apply(voter)
                             .whenCompleteAsync(
-                                    (its, failure) -> answered(voter, its, failure), links.loop());
+                                    (its, failure) -> answered(voter, its, failure), loop);
         }
 
         private void answered(Peer voter, @Nullable Long its, @Nullable Throwable failure) {

@@ -9,11 +9,14 @@ import concord.core.Settings;
 import concord.core.Value;
 import concord.core.spi.Event;
 import concord.core.spi.Event.Step;
+import concord.core.spi.Origin;
 import concord.core.spi.TraceContext;
 import concord.testkit.Await;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,5 +69,20 @@ class TracedStepsTest {
         put("00");
 
         assertEquals(List.of(), steps);
+    }
+
+    @Test
+    void aLeaderKeepsTheTracesOfOnlyTheLatestForwardedEntries() {
+        List<Long> reported = new ArrayList<>();
+        var leader = new TraceSteps("n1", event -> reported.add(((Event.Traced) event).index()));
+        for (long i = 1; i <= 1025; i++) {
+            leader.forwarded(new Origin("n2", 1, i), List.of(TraceContext.NONE));
+        }
+        for (long i = 1; i <= 1025; i++) {
+            leader.applied(new Origin("n2", 1, i), i, 0);
+        }
+        assertEquals(
+                LongStream.rangeClosed(2, 1025).boxed().toList(),
+                reported.stream().distinct().toList());
     }
 }

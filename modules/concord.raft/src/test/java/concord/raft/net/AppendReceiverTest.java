@@ -19,6 +19,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a follower answers when Ratis acknowledges entries. Its log is synced up to index 5.
 class AppendReceiverTest {
@@ -27,6 +29,8 @@ class AppendReceiverTest {
 
     private final RaftServer ratis;
     private final List<Object> sent = new ArrayList<>();
+    private long ownTerm = 2;
+    private long previousTerm = 1;
     private long committed = Long.MIN_VALUE;
     private final AppendReceiver receiver =
             new AppendReceiver(
@@ -44,7 +48,7 @@ class AppendReceiverTest {
                                     case "getLastEntryTermIndex" -> null; // so never the fast path
                                     default -> inLog;
                                 });
-        DivisionInfo info = StandIn.of(DivisionInfo.class, _ -> 2L);
+        DivisionInfo info = StandIn.of(DivisionInfo.class, _ -> ownTerm);
         RaftServer.Division division =
                 StandIn.of(RaftServer.Division.class, name -> name.equals("getInfo") ? info : log);
         ratis =
@@ -56,7 +60,8 @@ class AppendReceiverTest {
     private void receive(long index) {
         var opening = new RaftOpening("n2", UUID.randomUUID().toString(), "n1", new byte[0]);
         var entries = List.of(Append.entry(2, index, ByteString.EMPTY));
-        var append = new Append(2, 0, false, -1, TermIndex.valueOf(1, index - 1), entries);
+        var append =
+                new Append(2, 0, false, -1, TermIndex.valueOf(previousTerm, index - 1), entries);
         try {
             receiver.open(ratis, opening, new Leader()).receive(append.encoded());
         } catch (IOException e) {
@@ -74,11 +79,29 @@ class AppendReceiverTest {
         receive(index);
     }
 
+    /// The log has only entries of term 1. The leader of term 2 sends entry 4.
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "3, 1", "1, 2", "2, 2", "3, 2"})
+    void onlyACurrentLeaderThatContradictsACommitIsReported(long own, long previous) {
+        ownTerm = own;
+        previousTerm = previous;
+        long firstConflict = previous == 1 ? 4 : 3;
+        for (committed = 2; committed <= 5; committed++) {
+            sent.clear();
+            acknowledge(1, 4);
+            assertEquals(
+                    own <= 2 && firstConflict <= committed
+                            ? List.of("lost " + firstConflict, REFUSED)
+                            : List.of(4L),
+                    sent);
+        }
+    }
+
     @Test
-    void aCommittedEntryIsNotReplaced() {
-        committed = 4;
-        acknowledge(1, 4);
-        assertEquals(List.of("lost 4", REFUSED), sent);
+    void aFailedAppendEndsTheStream() {
+        result = CompletableFuture.failedFuture(new IOException("the disk has failed"));
+        receive(5);
+        assertEquals(List.of(REFUSED), sent);
     }
 
     @Test
