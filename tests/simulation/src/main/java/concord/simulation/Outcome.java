@@ -17,7 +17,7 @@ public record Outcome(
         long trace,
         long millis,
         String failure,
-        Set<RareState> reached,
+        Set<Goal> reached,
         Set<String> unchecked,
         BitSet mutants,
         List<String> timeline)

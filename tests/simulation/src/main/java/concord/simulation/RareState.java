@@ -3,7 +3,7 @@ package concord.simulation;
 import java.util.Locale;
 
 /// The states that a long run must reach. If it misses one, the faults have become too tame.
-public enum RareState {
+public enum RareState implements Goal {
     ELECTION_IN_JOINT_CONFIGURATION,
     LEADER_IN_JOINT_CONFIGURATION,
     FAST_PATH_ENTERED,

@@ -2,7 +2,6 @@ package concord.simulation;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,12 +11,12 @@ import java.util.function.Consumer;
 /// Prints the outcomes of a run in the order of its seeds, and then the totals.
 final class Summary {
 
-    /// A run of this many seeds must reach every [RareState].
+    /// A run of this many seeds must reach every [Goal].
     private static final int LONG_RUN_SEEDS = 2_000;
 
     private final Consumer<Outcome> printer;
     private final Map<Long, Outcome> early = new HashMap<>();
-    private final Map<RareState, Integer> reached = new EnumMap<>(RareState.class);
+    private final Map<Goal, Integer> reached = new HashMap<>();
     private final Map<String, Integer> unchecked = new TreeMap<>();
     private final long begunNanos = System.nanoTime();
     private long seeds;
@@ -58,15 +57,15 @@ final class Summary {
                 millis / 3.6e6,
                 elapsed().toSeconds());
         if (seeds > 1) {
-            for (RareState state : RareState.values()) {
-                out.printf("%7d reached: %s%n", reached.getOrDefault(state, 0), state);
+            for (Goal goal : Goal.all()) {
+                out.printf("%7d reached: %s%n", reached.getOrDefault(goal, 0), goal);
             }
         }
         unchecked.forEach((what, count) -> out.printf("%7d not checked: %s%n", count, what));
-        boolean isTame = seeds >= LONG_RUN_SEEDS && reached.size() < RareState.values().length;
+        boolean isTame = seeds >= LONG_RUN_SEEDS && reached.size() < Goal.all().size();
         if (isTame) {
             out.println(
-                    "The run fails, because no seed reached one of the rare states. Widen the faults.");
+                    "The run fails, because no seed reached one of the rare states or bounds. Widen the faults, or shrink the bound.");
         }
         return failures == 0 && !isTame;
     }

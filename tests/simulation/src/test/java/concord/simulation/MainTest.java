@@ -53,16 +53,13 @@ class MainTest {
                 run.details);
     }
 
-    @Test
-    void theMutantsOfAClassAreTried() {
-        Run run = run("--seeds 1 --in UpdaterHooks");
-        assertTrue(run.lines.getLast().matches("mutant \\d+ .*UpdaterHooks.*"), run::toString);
-    }
-
     /// About half of all mutants are found at once.
     @Test
     void mutantsAreTriedOnASeedThatIsCleanWithoutThem() {
-        Run run = run("--seeds 1 --mutants 1..12");
+        Run run = run("--seeds 1 --mutants 1..12 --in UpdaterHooks");
+        assertTrue(
+                run.lines.stream().anyMatch(it -> it.matches("mutant \\d+ UpdaterHooks.*")),
+                run::toString);
         assertEquals(0, run.exitCode, run.details);
         assertTrue(run.lines.getFirst().startsWith("seed 1 ok "), run::toString);
         assertEquals(

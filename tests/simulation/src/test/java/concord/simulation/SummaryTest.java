@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.BitSet;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class SummaryTest {
 
-    private static boolean passes(int seeds, Set<RareState> reached) {
+    private static boolean passes(int seeds, Set<Goal> reached) {
         Summary summary = new Summary(_ -> {});
         LongStream.range(0, seeds)
                 .forEach(it ->
@@ -26,10 +26,13 @@ class SummaryTest {
     }
 
     @Test
-    void onlyALongRunMustReachEveryRareState() {
-        Set<RareState> allButOne = EnumSet.complementOf(EnumSet.of(RareState.LOCK_LOST));
-        assertTrue(passes(100, allButOne));
-        assertFalse(passes(2_000, allButOne));
-        assertTrue(passes(2_000, EnumSet.allOf(RareState.class)));
+    void onlyALongRunMustReachEveryRareStateAndBound() {
+        for (Goal missed : List.<Goal>of(RareState.LOCK_LOST, Bound.QUEUE_SLOTS)) {
+            Set<Goal> others = new HashSet<>(Goal.all());
+            others.remove(missed);
+            assertTrue(passes(100, others));
+            assertFalse(passes(2_000, others));
+        }
+        assertTrue(passes(2_000, Set.copyOf(Goal.all())));
     }
 }

@@ -1,13 +1,18 @@
 package concord.simulation.check;
 
+import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.kernel.SimulatedProcess;
 import concord.simulation.net.News;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
 
 /// What a member must have done before a read passes its barrier.
 public record Barriers(Timeline timeline, RaftInvariants raft, Configurations configurations) {
+
+    /// The shortest timeout of the clients' reads.
+    private static final long PATIENCE_NANOS = 2_000_000_000;
 
     /// A read that has begun.
     ///
@@ -39,6 +44,15 @@ public record Barriers(Timeline timeline, RaftInvariants raft, Configurations co
                         read.configuration,
                         id -> News.of(at).hasHeard(id.replaceFirst("\\..*", ""), read.nanos))) {
             timeline.fail("a strong read passes before its member has heard from a majority");
+        }
+    }
+
+    /// A member that runs lets a read wait through an election, or any other short outage.
+    public void fails(Read read, Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        long waited = Scheduler.get().now() - read.nanos;
+        if (cause instanceof ConcordException.Unavailable && waited < PATIENCE_NANOS) {
+            timeline.fail("a read fails after only " + waited / 1_000_000 + " ms: " + cause);
         }
     }
 }

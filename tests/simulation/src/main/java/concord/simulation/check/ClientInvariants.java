@@ -19,7 +19,7 @@ public final class ClientInvariants {
     private final Timeline timeline;
     private final History history = new History();
     private final Map<String, Integer> arrivals = new HashMap<>();
-    private final List<Long> sums = new ArrayList<>();
+    private final Map<String, List<Long>> counters = new HashMap<>();
 
     /// When the calls began that the rate limiter has allowed.
     private final List<Long> allowedNanos = new ArrayList<>();
@@ -62,6 +62,7 @@ public final class ClientInvariants {
     }
 
     public void counted(String counter, long sum) {
+        List<Long> sums = counters.computeIfAbsent(counter, _ -> new ArrayList<>());
         if (sum > arrivals.getOrDefault(counter, 0) || (sums.contains(sum) && !mayGoBack)) {
             timeline.fail("a counter gives " + sum + " after " + sums);
         }

@@ -1,13 +1,13 @@
 package concord.simulation.check;
 
+import concord.simulation.Goal;
 import concord.simulation.Outcome;
-import concord.simulation.RareState;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.weave.MutantSwitch;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -17,9 +17,10 @@ import java.util.TreeSet;
 public final class Timeline {
 
     private final List<String> lines = new ArrayList<>();
-    private final Set<RareState> reached = EnumSet.noneOf(RareState.class);
+    private final Set<Goal> reached = new HashSet<>();
     private final Set<String> unchecked = new TreeSet<>();
     private String failure = "";
+    private long endNanos = Long.MAX_VALUE;
     private boolean hasOneHistory = true;
 
     /// Adds a line, with the time and the caller's machine.
@@ -36,8 +37,8 @@ public final class Timeline {
                         text));
     }
 
-    public void reach(RareState state) {
-        reached.add(state);
+    public void reach(Goal goal) {
+        reached.add(goal);
     }
 
     /// Records that a check cannot be made in this simulation.
@@ -50,6 +51,11 @@ public final class Timeline {
     /// Records that the cluster gets a second history, in which the usual invariants do not hold.
     public void fork() {
         hasOneHistory = false;
+    }
+
+    /// Leaves the rest out of the simulated time, since no member runs in it.
+    public void stopClock() {
+        endNanos = Scheduler.get().now();
     }
 
     /// Ends the simulation with a broken invariant. Only the first one counts.
@@ -78,7 +84,7 @@ public final class Timeline {
         return new Outcome(
                 seed,
                 ended.trace(),
-                ended.now() / 1_000_000,
+                Math.min(ended.now(), endNanos) / 1_000_000,
                 failure,
                 reached,
                 unchecked,

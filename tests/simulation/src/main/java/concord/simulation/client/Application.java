@@ -26,6 +26,14 @@ public final class Application {
 
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    private static final List<Writes.Kind> PROMPTED =
+            List.of(
+                    Writes.Kind.MUTATION,
+                    Writes.Kind.MUTATION,
+                    Writes.Kind.RETRY,
+                    Writes.Kind.RETRY,
+                    Writes.Kind.PIPELINE);
+
     /// What an application is given.
     ///
     /// @param machine the state machine of its member
@@ -87,9 +95,9 @@ public final class Application {
     public void prompt() {
         if (goesOn()) {
             surroundings.threads.accept(
-                    () -> attempt(() -> store.reading(Consistency.STRONG).get(Writes.key(dice))));
+                    () -> attempt(() -> store.reading(Consistency.STRONG).get(Names.key(dice))));
             surroundings.threads.accept(
-                    () -> attempt(() -> new Writes(this).run(Writes.Kind.MUTATION)));
+                    () -> attempt(() -> new Writes(this).run(dice.oneOf(PROMPTED))));
         }
     }
 

@@ -33,11 +33,11 @@ final class Followers {
         List<Long> cursors = app.workload.cursors;
         Watch any =
                 switch (dice.below(6)) {
-                    case 0 -> Watch.key(Writes.key(dice));
+                    case 0 -> Watch.key(Names.key(dice));
                     case 1 ->
-                            Watch.range(Writes.range(dice))
+                            Watch.range(Names.range(dice))
                                     .only(Change.Type.PUT, Change.Type.EXPIRE);
-                    case 2 -> Watch.prefix(Writes.DATA);
+                    case 2, 3 -> Watch.prefix(Names.prefix(dice));
                     default -> Watch.all();
                 };
         boolean resumes = !cursors.isEmpty() && dice.oneIn(2);
@@ -66,8 +66,8 @@ final class Followers {
     void copy() {
         long first = app.index();
         try (LiveConfig<Map<String, Value>> config =
-                        LiveConfig.follow(app.store, ConfigValues::values, List.of(Writes.DATA));
-                WatchedMap<Object> map = app.store.map(Writes.DATA, Object.class).watched()) {
+                        LiveConfig.follow(app.store, ConfigValues::values, List.of(Names.DATA));
+                WatchedMap<Object> map = app.store.map(Names.DATA, Object.class).watched()) {
             config.subscribe(it -> app.require("a LiveConfig", first, it, Followers::values));
             while (app.goesOn()
                     || !config.get().equals(values(app.era.replay.newest()))
@@ -78,10 +78,10 @@ final class Followers {
     }
 
     private static Map<String, Value> values(State state) {
-        return state.keys().all(Range.prefix(Writes.DATA)).stream()
+        return state.keys().all(Range.prefix(Names.DATA)).stream()
                 .collect(
                         Collectors.toMap(
-                                it -> it.key().toString().substring(Writes.DATA.length()),
+                                it -> it.key().toString().substring(Names.DATA.length()),
                                 Entry::value));
     }
 }

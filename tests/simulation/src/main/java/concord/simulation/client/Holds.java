@@ -2,6 +2,7 @@ package concord.simulation.client;
 
 import concord.core.Entry;
 import concord.core.Range;
+import concord.core.model.Keys;
 import concord.core.recipe.KeptLease;
 import concord.simulation.RareState;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public record Holds(Application app) {
             } else if (isGone
                     && (!app.era.leases.mayBeBroken(lease)
                             || now - goneNanos
-                                    > (app.stalls.isWellSince(began)
+                                    > (app.stalls.isWellSince(began) && app.workload.watchesAllLocks
                                             ? NOTICE_NANOS
                                             : app.workload.ttl.toNanos()))) {
                 app.timeline.fail("a holder says that it holds, but its key is gone");
@@ -79,10 +80,14 @@ public record Holds(Application app) {
         LEASE.get()
                 .get()
                 .filter(it -> app.stalls.isWellSince(began) && !app.era.leases.mayBeBroken(it.id()))
-                .ifPresent(it ->
-                        it.onLost(() ->
-                                app.timeline.fail(
-                                        "lease " + it.id() + " was lost without a cause")));
+                .ifPresent(this::requireReleased);
+    }
+
+    private void requireReleased(KeptLease lease) {
+        lease.onLost(() -> app.timeline.fail("lease " + lease.id() + " was lost without a cause"));
+        if (app.era.replay.newest().leases().containsKey(lease.id())) {
+            app.timeline.fail("a recipe ends without revoking lease " + lease.id());
+        }
     }
 
     /// A waiter never gives up before its time is over, and one that is well does so then.
@@ -114,9 +119,13 @@ public record Holds(Application app) {
         return rule.ahead(queue(prefix), arrival) < rule.permits;
     }
 
-    /// The keys of a longer name lie under the same prefix, and are in another queue.
     private List<Entry> queue(String prefix) {
-        return app.era.replay.newest().keys().all(Range.prefix(prefix)).stream()
+        return queue(app.era.replay.newest().keys(), prefix);
+    }
+
+    /// The keys of a longer name lie under the same prefix, and are in another queue.
+    public static List<Entry> queue(Keys keys, String prefix) {
+        return keys.all(Range.prefix(prefix)).stream()
                 .filter(it -> it.key().toString().indexOf('/', prefix.length()) < 0)
                 .toList();
     }

@@ -8,6 +8,7 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.recipe.KeptLease;
 import concord.core.recipe.Lock;
 import concord.core.recipe.Semaphore;
 import concord.testkit.HistoryClient;
@@ -38,14 +39,35 @@ public record LastCalls(Application app) {
         IntStream.range(0, Reads.REGISTERS).forEach(it -> client.get(app.era.prefix + it));
         long began = Application.now();
         burst(store, key);
-        String problem =
-                !expires(store, key)
-                        ? "does not tell of an expired key"
-                        : !locks(store) ? "grants no lock" : "";
+        String problem = firstProblem(store, key);
         if (!problem.isEmpty() && app.stalls.isWellSince(began)) {
             app.timeline.fail("a member that is well " + problem);
         }
         return problem;
+    }
+
+    private String firstProblem(Store store, String key) {
+        if (!expires(store, key)) {
+            return "does not tell of an expired key";
+        } else if (!locks(store)) {
+            return "grants no lock";
+        } else if (app.dice.oneIn(6) && !noticesRevocation(store)) {
+            return "says that a revoked lease is held after its next renewal";
+        }
+        return isPrompt(store, key) ? "" : "answers only at the pace of its timers";
+    }
+
+    /// A lease without a key has no watch, so a renewal must notice that before the TTL has passed.
+    private boolean noticesRevocation(Store store) {
+        long limit = Application.now() + 1_800_000_000;
+        try (KeptLease lease = KeptLease.grant(store, Duration.ofSeconds(2))) {
+            app.era.leases.breaks(lease.id());
+            store.leases().revoke(lease.id());
+            while (lease.isHeld() && Application.now() < limit) {
+                Application.sleep(50);
+            }
+            return !lease.isHeld();
+        }
     }
 
     /// Calls that overlap, and then none that could wake a forgotten one.
@@ -59,6 +81,23 @@ public record LastCalls(Application app) {
             Application.sleep(app.dice.below(3));
         }
         calls.forEach(it -> it.exceptionally(_ -> null).join());
+    }
+
+    /// A heartbeat makes up for a lost wake-up, so only the time shows one. The calls of other
+    /// members may be in the way at first.
+    private boolean isPrompt(Store store, String key) {
+        long limit = app.workload.round.multipliedBy(6).plusMillis(40).toNanos();
+        for (int tries = 0; tries < 20; tries++) {
+            long began = Application.now();
+            store.put(key, tries);
+            store.get(key);
+            store.delete(key);
+            if (Application.now() - began < limit) {
+                return true;
+            }
+            Application.sleep(app.dice.below(1 + 50 * tries));
+        }
+        return false;
     }
 
     private static boolean expires(Store store, String key) {

@@ -59,14 +59,14 @@ final class Reads {
     }
 
     void run(Kind kind) {
-        Key key = Writes.key(dice);
+        Key key = Names.key(dice);
         switch (kind) {
             case REGISTER -> registers.get(register(app));
             case KEY -> app.read(key, it -> it.get(key), it -> it.keys().get(key));
             case ASYNCHRONOUS -> app.read(key, it -> getLater(it, key), it -> it.keys().get(key));
             case SEVERAL -> {
-                Range range = dice.oneIn(2) ? Range.all() : Writes.range(dice).withoutValues();
-                List<Key> keys = List.of(key, Key.of(Writes.DATA + "none"), Key.of(register(app)));
+                Range range = dice.oneIn(2) ? Range.all() : Names.range(dice).withoutValues();
+                List<Key> keys = List.of(key, Key.of(Names.DATA + "none"), Key.of(register(app)));
                 app.read(range, it -> it.count(range), it -> (long) it.keys().all(range).size());
                 app.read(range, it -> it.list(range), it -> it.keys().page(range));
                 app.read(
@@ -81,10 +81,10 @@ final class Reads {
                         it -> it.get(key, revision),
                         it -> at(it, revision).get(key));
             }
-            case PAGES -> pages(dice.oneIn(2) ? Writes.range(dice) : Writes.range(dice).reversed());
+            case PAGES -> pages(dice.oneIn(2) ? Names.range(dice) : Names.range(dice).reversed());
             case STREAM ->
                     app.read("a stream", this::streamSlowly, it -> it.keys().all(Range.all()));
-            case QUERY -> query(Query.withPrefix(Writes.DATA).where(Writes.predicate(dice)));
+            case QUERY -> query(Query.withPrefix(Names.prefix(dice)).where(Writes.predicate(dice)));
             case LOOKUP -> lookUp(dice.oneOf(Writes.FIELDS), dice.below(3), 2 + dice.below(18));
             case LEASES -> {
                 app
@@ -184,7 +184,7 @@ final class Reads {
         Store store = app.member.as(token.secret()).store().timeout(Application.TIMEOUT);
         store.reading(Consistency.STRONG).get(key);
         app.require("a read with " + token, first, true, mayRead);
-        try (Watcher watcher = store.watch(Watch.prefix(Writes.DATA))) {
+        try (Watcher watcher = store.watch(Watch.range(Range.prefix(key.bytes())))) {
             Application.sleep(app.patience(dice.below(2_000)).toMillis());
             first = app.index();
             if (watcher.poll(Duration.ZERO).isPresent()) {

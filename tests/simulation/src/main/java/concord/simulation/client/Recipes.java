@@ -83,7 +83,7 @@ final class Recipes {
 
     private void call(Kind kind) {
         Duration patience = app.patience(dice.oneOf(0, 6_000, 6_000));
-        String queue = dice.oneIn(5) ? name + "/nested" : name;
+        String queue = Names.near(name, dice);
         switch (kind) {
             case LOCK ->
                     lock(
@@ -122,10 +122,11 @@ final class Recipes {
                         });
             }
             case CANDIDACY -> nominate(patience);
-            case BARRIER -> meet(name + Application.now() / 4_000_000_000L, patience);
+            case BARRIER ->
+                    meet(Names.near(name + Application.now() / 4_000_000_000L, dice), patience);
             case COUNTER -> {
-                app.era.clients.arrives(name);
-                app.era.clients.counted(name, new Counter(store, name).add(1));
+                app.era.clients.arrives("counters/" + queue);
+                app.era.clients.counted("counters/" + queue, new Counter(store, queue).add(1));
             }
             case RATE_LIMITER -> {
                 long began = Application.now();

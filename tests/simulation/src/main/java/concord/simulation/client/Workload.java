@@ -17,6 +17,8 @@ public final class Workload {
     final int contenders;
     final int largestValueBytes;
     final Duration ttl;
+    final Duration round;
+    final boolean watchesAllLocks;
 
     /// What a client on any member may use again.
     final List<Txn> retries = new ArrayList<>();
@@ -29,13 +31,17 @@ public final class Workload {
 
     private long names;
 
-    public Workload(Dice dice) {
+    /// @param watchedLocks how many holders of a process can watch their keys
+    /// @param round the longest time for a round trip and a sync
+    public Workload(Dice dice, int watchedLocks, Duration round) {
+        this.round = round;
         this.writes = dice.mix(List.of(Writes.Kind.values()));
         this.reads = dice.mix(List.of(Reads.Kind.values()));
         List<Recipes.Kind> all = List.of(Recipes.Kind.values());
         this.recipes = dice.oneIn(3) ? dice.mix(all) : List.of(Recipes.Kind.LOCK, dice.oneOf(all));
         this.thinkMillis = dice.oneOf(150, 500, 1_000, 1_500, 3_000, 3_000);
         this.contenders = dice.oneOf(1, 1, 1, 3);
+        this.watchesAllLocks = contenders <= watchedLocks;
         this.largestValueBytes = dice.oneOf(0, 0, 1_500, 1_500, 1_500, 40_000);
         this.ttl = Duration.ofMillis(dice.oneOf(1_000, 3_000, 3_000));
     }

@@ -7,13 +7,11 @@ import concord.core.Delete;
 import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Index;
-import concord.core.Key;
 import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Predicate;
 import concord.core.Put;
 import concord.core.Query;
-import concord.core.Range;
 import concord.core.Store;
 import concord.core.Touch;
 import concord.core.Txn;
@@ -51,7 +49,6 @@ final class Writes {
         WITH_TOKEN
     }
 
-    static final String DATA = "data/";
     static final String ROLE = "role";
 
     /// Each value has a number in these fields. Only the second may get a unique index.
@@ -71,14 +68,6 @@ final class Writes {
         this.registers = app.era.clients.newClient(store.reading(Consistency.STRONG));
     }
 
-    static Key key(Dice dice) {
-        return Key.of(DATA + dice.below(8));
-    }
-
-    static Range range(Dice dice) {
-        return dice.oneIn(2) ? Range.prefix(DATA) : Range.closed(key(dice), key(dice));
-    }
-
     static Predicate predicate(Dice dice) {
         return Predicate.field(
                 dice.oneOf(FIELDS),
@@ -91,7 +80,7 @@ final class Writes {
             case REGISTER -> writeRegister();
             case MUTATION -> write(mutation());
             case TRANSACTION -> {
-                var _ = store.txn(txn(2));
+                var _ = store.txn(dice.oneIn(3) ? txn(2) : txn(2).once(workload.newName()));
             }
             case RETRY -> {
                 if (workload.retries.isEmpty() || dice.oneIn(2)) {
@@ -101,7 +90,8 @@ final class Writes {
             }
             case PIPELINE -> pipeline();
             case LEASE -> lease();
-            case DELETE_WHERE -> store.deleteWhere(Query.withPrefix(DATA).where(predicate(dice)));
+            case DELETE_WHERE ->
+                    store.deleteWhere(Query.withPrefix(Names.prefix(dice)).where(predicate(dice)));
             case INDEX -> index(dice.oneOf(FIELDS));
             case COMPACTION -> store.compact(Math.max(0, revision() - dice.below(3)));
             case RIGHTS -> changeRights();
@@ -114,7 +104,7 @@ final class Writes {
                             .as(secret)
                             .store()
                             .timeout(Application.TIMEOUT)
-                            .put(key(dice), value());
+                            .put(Names.key(dice), value());
                 }
             }
         }
@@ -188,7 +178,7 @@ final class Writes {
     }
 
     private Mutation<?> mutation() {
-        Put put = Put.of(key(dice), value());
+        Put put = Put.of(Names.key(dice), value());
         return switch (dice.below(9)) {
             case 0 -> Delete.of(put.key()).returningPrevious();
             case 1 -> Delete.of(put.key()).when(condition());
@@ -202,7 +192,7 @@ final class Writes {
     }
 
     private Txn txn(int depth) {
-        return Txn.when(key(dice), condition())
+        return Txn.when(Names.key(dice), condition())
                 .then(operations(depth))
                 .otherwise(operations(depth));
     }
@@ -210,9 +200,9 @@ final class Writes {
     private Operation[] operations(int depth) {
         return Stream.generate(() ->
                         switch (dice.below(10)) {
-                            case 0 -> Get.of(key(dice));
-                            case 1 -> range(dice).limit(3);
-                            case 2 -> DeleteRange.of(Range.closed(key(dice), key(dice)));
+                            case 0 -> Get.of(Names.key(dice));
+                            case 1 -> Names.range(dice).limit(3);
+                            case 2 -> DeleteRange.of(Names.range(dice));
                             case 3 -> depth > 1 ? txn(depth - 1) : mutation();
                             default -> mutation();
                         })
@@ -227,9 +217,10 @@ final class Writes {
                         .mapToObj(_ -> {
                             Application.sleep(dice.oneOf(0, 0, 1, 10));
                             // Only some of a batch then time out.
-                            return store.timeout(Application.TIMEOUT.dividedBy(dice.oneOf(1, 2)))
+                            return store.timeout(
+                                            Application.TIMEOUT.dividedBy(dice.oneOf(1, 1, 2, 50)))
                                     .async()
-                                    .put(key(dice), value());
+                                    .put(Names.key(dice), value());
                         })
                         .toList();
         List<Long> revisions =
@@ -250,7 +241,7 @@ final class Writes {
         if (workload.leases.isEmpty() || dice.oneIn(2)) {
             long id = store.leases().grant(ttl()).id();
             workload.leases.add(id);
-            write(Put.of(key(dice), value()).lease(id));
+            write(Put.of(Names.key(dice), value()).lease(id));
         } else if (dice.oneIn(3)) {
             store.leases().revoke(dice.oneOfTheLast(workload.leases));
         } else {
@@ -274,7 +265,7 @@ final class Writes {
             Permission permission = dice.oneOf(List.of(Permission.READ, Permission.WRITE));
             Grant grant =
                     dice.oneIn(2)
-                            ? Grant.onPrefix(DATA, permission)
+                            ? Grant.onPrefix(Names.prefix(dice), permission)
                             : Grant.onAll(Permission.READ, Permission.WRITE);
             access.roles().put(new AccessRole(ROLE, List.of(grant)));
             workload.tokens.add(

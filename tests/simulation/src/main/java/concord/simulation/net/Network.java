@@ -110,6 +110,12 @@ public final class Network {
         lossEnd = Math.max(lossEnd, untilNanos);
     }
 
+    /// Whether a process has a port or a connection open.
+    public boolean isUsedBy(SimulatedProcess process) {
+        return listeners.values().stream().anyMatch(it -> it.process.equals(process))
+                || sockets.stream().anyMatch(it -> it.process.equals(process) && it.isOpen());
+    }
+
     /// Closes the sockets of a process that has ended.
     ///
     /// @param isSilent whether the other ends find out only when they send

@@ -6,6 +6,7 @@ import static concord.simulation.weave.ProgramRules.RATIS;
 import static concord.simulation.weave.ProgramRules.SERVER;
 
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -15,6 +16,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /// A bug to plant while the program is loaded, to show that the simulator finds it. Most take one
@@ -31,7 +33,7 @@ public enum Bug {
     IS_VOTER,
 
     CANDIDATE,
-    REMEMBER,
+
     FIRST_ENTRY,
     ONLY_LEARNERS,
     START_APPENDERS,
@@ -70,7 +72,13 @@ public enum Bug {
     EARLY_ACKNOWLEDGEMENT,
     MINORITY_COMMIT,
 
-    UNSETTLED_COMMIT;
+    UNSETTLED_COMMIT,
+    UNCOUNTED_REPLIES,
+    WATCHED_NESTED_NAMES,
+    KEY_AS_PREFIX,
+    UNJUDGED_CALL,
+    IMPATIENT_READ,
+    CONNECTED_RENUMBERING;
 
     private static final ClassDesc OPTIONAL = ClassDesc.of("java.util.Optional");
 
@@ -95,7 +103,7 @@ public enum Bug {
             case IS_VOTER -> unhook(weaver, "MemberHooks.isVoter", "containsInConf", 0);
 
             case CANDIDATE -> unhook(weaver, "MemberHooks.candidate", "checkConf", 2);
-            case REMEMBER -> unhook(weaver, "MemberHooks.remember", "put", 0);
+
             case FIRST_ENTRY -> unhook(weaver, "MemberHooks.firstEntry", "build", 1);
             case ONLY_LEARNERS -> unhook(weaver, "MemberHooks.onlyLearners", "getAllPeers", 0);
             case START_APPENDERS -> unhook(weaver, "MemberHooks.startAppenders", "forEach", 1);
@@ -109,24 +117,19 @@ public enum Bug {
                     weaver.atEntry(
                             RAFT + "apply/LogClock.applied", code -> code.lconst_0().lstore(1));
             case BLIND_REENTRY ->
-                    weaver.in(
-                            "concord/core/recipe/FencedLock",
-                            (method, it) ->
-                                    method.endsWith(".tryLock")
-                                                    && it instanceof InvokeInstruction call
-                                                    && call.name().equalsString("isHeld")
-                                            ? code -> code.pop().iconst_1()
-                                            : null);
+                    atCall(
+                            weaver,
+                            CORE + "recipe/FencedLock.tryLock",
+                            "isHeld",
+                            (code, _) -> code.pop().iconst_1());
             case NO_BARRIER ->
                     weaver.returns(RAFT + "RaftEngine.awaitedBarrier", Bug::completedFuture);
             case NO_FSYNC ->
-                    weaver.in(
-                            RATIS + "server/raftlog/segmented/BufferedWriteChannel",
-                            (_, it) ->
-                                    it instanceof InvokeInstruction call
-                                                    && call.name().equalsString("force")
-                                            ? CodeBuilder::pop2
-                                            : null);
+                    atCall(
+                            weaver,
+                            RATIS + "server/raftlog/segmented/BufferedWriteChannel.",
+                            "force",
+                            (code, _) -> code.pop2());
             case SHORT_LOG ->
                     weaver.returns(RAFT + "disk/GroupRules.needed", code -> code.loadConstant(-1L));
             case UNWATCHED_FILES -> weaver.skip(RAFT + "FileKeeper.checkFiles");
@@ -185,22 +188,17 @@ public enum Bug {
                                         : null);
             }
             case NESTED_NAMES ->
-                    weaver.in(
-                            CORE + "recipe/Places",
-                            (_, it) ->
-                                    it instanceof InvokeInstruction call
-                                                    && call.name().equalsString("belongsTo")
-                                            ? code -> code.pop2().iconst_1()
-                                            : null);
+                    atCall(
+                            weaver,
+                            CORE + "recipe/Places.add",
+                            "belongsTo",
+                            (code, _) -> code.pop2().iconst_1());
             case SKIPPED_REVISION ->
-                    weaver.in(
-                            CORE + "watch/WatchDispatcher",
-                            (method, it) ->
-                                    method.endsWith(".look")
-                                                    && it instanceof InvokeInstruction call
-                                                    && call.name().equalsString("oldestRevision")
-                                            ? code -> code.with(it).lconst_1().ladd()
-                                            : null);
+                    atCall(
+                            weaver,
+                            CORE + "watch/WatchDispatcher.look",
+                            "oldestRevision",
+                            (code, call) -> code.with(call).lconst_1().ladd());
             case WAITS_FOR_LOG ->
                     weaver.returns(
                             CORE + "log/LogQueue.add",
@@ -221,11 +219,82 @@ public enum Bug {
                     weaver.returns(SERVER + "CommitHooks.majorityOf", CodeBuilder::iconst_1);
 
             case UNSETTLED_COMMIT -> pass(weaver, SERVER + "CommitHooks.isSettled");
+            case UNCOUNTED_REPLIES -> {
+                ClassDesc records = ClassDesc.ofInternalName(CORE + "machine/IdempotencyRecords");
+                atCall(
+                        weaver,
+                        CORE + "machine/IdempotencyRecords.load",
+                        "add",
+                        (code, call) ->
+                                code.with(call)
+                                        .aload(0)
+                                        .lconst_0()
+                                        .putfield(records, "bytes", ConstantDescs.CD_long));
+            }
+            case WATCHED_NESTED_NAMES -> {
+                // Only a copy that is still being listed has a negative revision.
+                ClassDesc places = ClassDesc.ofInternalName(CORE + "recipe/Places");
+                atCall(
+                        weaver,
+                        CORE + "recipe/Places.add",
+                        "belongsTo",
+                        (code, call) ->
+                                code.with(call)
+                                        .aload(0)
+                                        .getfield(places, "revision", ConstantDescs.CD_long)
+                                        .loadConstant(-1L)
+                                        .lcmp()
+                                        .ior());
+            }
+            case KEY_AS_PREFIX ->
+                    weaver.in(
+                            CORE + "watch/WatchDispatcher",
+                            (method, it) ->
+                                    method.endsWith(".wake")
+                                                    && it instanceof Instruction read
+                                                    && read.opcode() == Opcode.ARRAYLENGTH
+                                            ? code -> code.with(it).iconst_1().isub()
+                                            : null);
+            case UNJUDGED_CALL ->
+                    atCall(
+                            weaver,
+                            RAFT + "members/StaleCopyDetector.objection",
+                            "judge",
+                            (code, _) -> code.pop2().pop());
+            case IMPATIENT_READ ->
+                    atCall(
+                            weaver,
+                            RAFT + "read/ReadBarrier.ask",
+                            "nanoTime",
+                            (code, _) -> code.lconst_0());
+            case CONNECTED_RENUMBERING ->
+                    atCall(
+                            weaver,
+                            RAFT + "commit/Router.lambda$beginSession",
+                            "disconnect",
+                            (code, _) -> code.pop());
             case WALL_CLOCK_EXPIRY ->
                     weaver.returns(
                             RAFT + "apply/LogClock.now",
                             Hook.of("kernel/JdkHooks.currentTimeMillis")::call);
         }
+    }
+
+    /// Replaces the calls of one name, in the methods of a class whose names have a given
+    /// beginning.
+    private static void atCall(
+            Weaver weaver,
+            String methods,
+            String name,
+            BiConsumer<CodeBuilder, InvokeInstruction> instead) {
+        weaver.in(
+                methods.substring(0, methods.indexOf('.')),
+                (method, it) ->
+                        method.startsWith(methods)
+                                        && it instanceof InvokeInstruction call
+                                        && call.name().equalsString(name)
+                                ? code -> instead.accept(code, call)
+                                : null);
     }
 
     /// Makes a check always pass.
@@ -256,11 +325,7 @@ public enum Bug {
                     MethodTypeDesc type = call.typeSymbol();
                     ClassDesc receiver = type.parameterType(0);
                     boolean isInterface =
-                            Set.of(
-                                            "Collection",
-                                            "NavigableMap",
-                                            "LeaderElection$ServerInterface",
-                                            "RaftLog")
+                            Set.of("Collection", "LeaderElection$ServerInterface", "RaftLog")
                                     .contains(receiver.displayName());
                     MethodTypeDesc own =
                             MethodTypeDesc.of(

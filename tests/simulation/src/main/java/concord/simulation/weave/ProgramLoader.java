@@ -6,6 +6,7 @@ public final class ProgramLoader extends ClassLoader {
 
     private final Weaver weaver = new Weaver(true);
 
+    private final Shrinker shrinker = new Shrinker();
     private final Mutants mutants;
 
     public ProgramLoader(Bug bug, Mutants mutants) {
@@ -41,7 +42,8 @@ public final class ProgramLoader extends ClassLoader {
                         || name.startsWith("concord.core.model.")
                         || name.contains(".proto.")
                         || name.contains(".protobuf.");
-        byte[] bytes = isPure ? original : weaver.weave(original).orElse(original);
+        byte[] shrunk = shrinker.weave(type, original);
+        byte[] bytes = isPure ? shrunk : weaver.weave(shrunk).orElse(shrunk);
         return defineClass(name, bytes, 0, bytes.length);
     }
 }

@@ -1,5 +1,6 @@
 package concord.simulation.weave;
 
+import concord.simulation.Bound;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
@@ -9,7 +10,6 @@ import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
-import java.util.List;
 import java.util.Set;
 
 /// Everything in which the simulated program differs from the real one.
@@ -34,8 +34,7 @@ final class ProgramRules {
         rules.network();
         rules.sizes();
         rules.polls();
-        rules.probes();
-        rules.storeProbes();
+        new ProbeRules(weaver).add();
         rules.preemption();
     }
 
@@ -46,6 +45,13 @@ final class ProgramRules {
                 "java/util/concurrent/CompletableFuture", "kernel/JdkHooks", "delayedExecutor");
         // Calls from all processes are compared on one clock.
         replaceCall("concord/testkit/History", "nanoTime", "kernel/JdkHooks.trueNanos");
+        Hook startTime = Hook.of("world/ProcessHooks.startTime");
+        weaver.atEntry(
+                RAFT + "commit/InFlightBatches.newSession",
+                code -> {
+                    startTime.callWithArguments(code);
+                    code.lstore(0);
+                });
     }
 
     private void processes() {
@@ -119,122 +125,42 @@ final class ProgramRules {
         weaver.redirectTo("java/nio/channels/SocketChannel.open", hooks + ".openSocket");
         weaver.redirect("java/net/Socket", hooks, "connect");
         weaver.skip(RAFT + "config/NetworkSettings.requireFreePort");
-        replaceConstant(
-                RAFT + "wire/(NetworkLoop|Outbox)", 128 << 10, code -> code.loadConstant(8 << 10));
     }
 
-    /// A few entries fill a batch, a window, a segment, an append or a chunk, and call for a
-    /// snapshot.
+    /// The sizes that the [Shrinker] cannot set or observe by itself.
     private void sizes() {
-        String hooks = "world/Sizes.";
         replaceConstant(RAFT + "config/RaftSettings", 1L << 20, CodeBuilder::lconst_1);
-        replaceConstant(RAFT + "net/EntryRange", 1024L, Hook.of(hooks + "entriesInAppend")::call);
-        replaceConstant(RAFT + "commit/GroupCommitter", 256 << 10, Hook.of(hooks + "batch")::call);
         replaceConstant(RAFT + "commit/GroupCommitter", 16 << 10, code -> code.loadConstant(200));
-        Hook window = Hook.of(hooks + "window");
-        replaceConstant(RAFT + "commit/InFlightBatches", 8L << 20, window::call);
-        replaceConstant(RAFT + "net/InFlightAppends", 1L << 20, window::call);
-        weaver.atEntry(
-                RAFT + "commit/PendingBudget.<init>",
-                code -> {
-                    window.call(code);
-                    code.lstore(2);
-                });
         replaceConstant(RAFT + "disk/SegmentWriter", 1L << 20, CodeBuilder::lconst_1);
         replaceConstant(
-                RATIS + "server/raftlog/segmented/WorkerHooks",
-                1 << 20,
-                code -> code.loadConstant(8 << 10));
+                CORE + "machine/Interpreter",
+                10_000,
+                code -> Shrinker.size(code, Bound.UNRECLAIMED_REVISIONS));
+        weaver.atEntry(
+                RAFT + "commit/PendingBudget.<init>",
+                code -> Shrinker.size(code, Bound.PENDING_BYTES).i2l().lstore(2));
+        weaver.atEntry(
+                CORE + "recipe/Lane.<init>",
+                code -> Shrinker.size(code, Bound.LANE_THREADS).istore(2));
+        weaver.atEntry(
+                Bound.QUEUE_SLOTS.enforcer(), code -> Shrinker.reach(code, Bound.QUEUE_SLOTS));
+        weaver.before(Bound.TIMER_SLOTS.enforcer(), "world/StoreProbes.parks");
+        weaver.atExit(CORE + "machine/StateBounds.released", Hook.of("world/Sizes.shrink")::call);
         String keys = RATIS + "server/RaftServerConfigKeys$Log";
-        weaver.returns(keys + ".preallocatedSize", Hook.of(hooks + "preallocated")::call);
-        weaver.returns(keys + ".segmentSizeMax", Hook.of(hooks + "segment")::call);
-        weaver.returns(keys + "$Appender.snapshotChunkSizeMax", Hook.of(hooks + "chunk")::call);
+        Hook inBytes = Hook.of("world/Sizes.inBytes");
+        weaver.returns(keys + ".preallocatedSize", code -> inBytes.call(code.loadConstant(1024)));
+        weaver.returns(
+                keys + ".segmentSizeMax",
+                code -> inBytes.call(Shrinker.size(code, Bound.SEGMENT_BYTES)));
+        weaver.returns(
+                keys + "$Appender.snapshotChunkSizeMax",
+                code -> inBytes.call(Shrinker.size(code, Bound.SNAPSHOT_CHUNK)));
     }
 
     /// The quickest polls, for other members and for a leader, would take much of a run's time.
     private void polls() {
         replaceConstant(RAFT + "bootstrap/Bootstrap", 40L, code -> code.loadConstant(200L));
         replaceConstant(RAFT + "read/ReadBarrier", 10L, code -> code.loadConstant(50L));
-    }
-
-    private void probes() {
-        String hooks = "world/Probes.";
-        weaver.before(SERVER + "RaftServerImpl.start", hooks + "starts");
-        weaver.after(SERVER + "RaftServerImpl.start", hooks + "started");
-        weaver.before(SERVER + "RaftServerImpl.changeToCandidate", hooks + "stands");
-        weaver.after(RAFT + "apply/LogMachine.notifyNotLeader", hooks + "stepsDown");
-        weaver.before(SERVER + "RoleInfo.updateLeaderState", hooks + "leads");
-        weaver.after(SERVER + "ServerState.setLeader", hooks + "follows");
-        weaver.before(SERVER + "UpdaterHooks.apply", hooks + "applies");
-        weaver.after(RATIS + "server/raftlog/RaftLogBase.updateCommitIndex", hooks + "committed");
-        weaver.before(
-                SERVER + "ConfigurationManager.addRaftConfigurationImpl", hooks + "configures");
-        weaver.before(SERVER + "ServerState.reloadStateMachine", hooks + "installsSnapshot");
-        weaver.before(
-                RATIS + "server/raftlog/segmented/SegmentedRaftLog.truncateImpl",
-                hooks + "truncates");
-        weaver.after(
-                RATIS + "server/storage/RaftStorageMetadataFileImpl.persist", hooks + "storedVote");
-        weaver.after(RAFT + "apply/LogClock.<init>", hooks + "keepsTime");
-        weaver.before(RAFT + "apply/LogClock.lead", hooks + "setsLogTime");
-        weaver.after(
-                RATIS + "server/raftlog/segmented/SegmentedRaftLog.appendImpl", hooks + "appended");
-        weaver.afterWithResult(RAFT + "net/FastPath.take", hooks + "choosesPath");
-        weaver.before(RAFT + "wire/AppendReply.encoded", hooks + "acknowledges");
-        weaver.after(RAFT + "commit/LogEntry.stamp", hooks + "stamped");
-        weaver.before(RAFT + "apply/LogMachine.applyLocked", hooks + "appliesCommands");
-        Hook keepsRun = Hook.of(hooks + "keepsRun");
-        weaver.atEntry(
-                RAFT + "disk/Identity.beginRun",
-                code -> {
-                    keepsRun.call(code);
-                    code.ifThen(CodeBuilder::return_);
-                });
-        weaver.before(RAFT + "disk/RefusalMark.setOrLog", hooks + "isRefused");
-        weaver.after(RAFT + "disk/SetAside.move", hooks + "setsAside");
-        weaver.before(RAFT + "ClusterStart.end", hooks + "opens");
-        // A member would catch the error.
-        Hook failed = Hook.of(hooks + "assertionFailed");
-        weaver.in(
-                "concord/(core|raft)/.*|" + SERVER + ".*Hooks",
-                (_, it) ->
-                        it instanceof InvokeInstruction call
-                                        && Weaver.target(call)
-                                                .equals("java/lang/AssertionError.<init>")
-                                ? code -> failed.call(code.with(call).dup())
-                                : null);
-    }
-
-    private void storeProbes() {
-        String hooks = "world/StoreProbes.";
-        String machine = CORE + "machine/StoreMachine";
-        weaver.after(RAFT + "apply/LogMachine.<init>", hooks + "follows");
-        weaver.before(machine + ".enter", hooks + "enters");
-        Hook answers = Hook.of(hooks + "answers");
-        weaver.in(
-                machine,
-                (_, it) ->
-                        it instanceof InvokeInstruction call
-                                        && Weaver.target(call)
-                                                .equals(CORE + "machine/Interpreter.apply")
-                                ? code -> answers.call(code.dup_x1().with(call).aload(0))
-                                : null);
-        weaver.after(machine + ".advance", hooks + "publishes");
-        weaver.afterWithResult(machine + ".restore", hooks + "loads");
-        weaver.after(CORE + "machine/Pending.<init>", hooks + "proposes");
-        weaver.before(CORE + "machine/Pending.fail", hooks + "fails");
-        weaver.afterWithResult(CORE + "store/Calls.withdraw", hooks + "withdraws");
-        weaver.after(RAFT + "commit/Backlog.add", hooks + "queues");
-        weaver.before(RAFT + "read/AppliedIndex.advance", hooks + "advances");
-        for (String barrier : List.of("RaftEngine.barrier", "RaftEngine.awaitedBarrier")) {
-            weaver.before(RAFT + barrier, hooks + "reads");
-            weaver.afterWithResult(RAFT + barrier, hooks + "awaits");
-        }
-        weaver.after(CORE + "watch/Subscription.<init>", hooks + "watches");
-        weaver.afterWithResult(CORE + "watch/Subscription.await", hooks + "delivers");
-        weaver.afterWithResult(CORE + "watch/Subscription.passed", hooks + "passes");
-        weaver.after(CORE + "recipe/KeptLease.<init>", hooks + "keeps");
-        weaver.afterWithResult(CORE + "recipe/KeptLease.isHeld", hooks + "saysHeld");
     }
 
     private void preemption() {

@@ -72,7 +72,7 @@ final class Weaver {
         }
     }
 
-    private static MethodModel find(String method) {
+    static MethodModel find(String method) {
         int dot = method.indexOf('.');
         return classFile(method.substring(0, dot)).stream()
                 .flatMap(it -> ClassFile.of().parse(it).methods().stream())
@@ -100,17 +100,22 @@ final class Weaver {
         atEntry(method, Hook.of(hook)::callWithArguments);
     }
 
+    /// Runs code when a method returns, with any result on the stack.
+    void atExit(String method, Code code) {
+        find(method);
+        exits.merge(method, code, (first, second) -> first.andThen(second)::accept);
+    }
+
     /// Calls a hook when a method returns.
     void after(String method, String hook) {
-        find(method);
-        exits.put(method, Hook.of(hook)::callWithArguments);
+        atExit(method, Hook.of(hook)::callWithArguments);
     }
 
     /// Like [#after], for a hook that takes the result first.
     void afterWithResult(String method, String hook) {
         boolean isWide = TypeKind.from(find(method).methodTypeSymbol().returnType()).slotSize() > 1;
         Hook after = Hook.of(hook);
-        exits.put(method, code -> after.callWithArguments(isWide ? code.dup2() : code.dup(), 1));
+        atExit(method, code -> after.callWithArguments(isWide ? code.dup2() : code.dup(), 1));
     }
 
     /// Makes a method return at once, with the value that some code pushes.

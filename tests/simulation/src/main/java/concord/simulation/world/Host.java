@@ -55,6 +55,9 @@ final class Host {
     /// Whether its next start begins no new run, like a machine that is reverted with its memory.
     boolean keepsRun;
 
+    /// Whether its member has begun to set its files aside, and has not finished.
+    boolean hasBegunToSetAside;
+
     /// The disk that an earlier member of its name had.
     @Nullable Disk predecessor;
 
@@ -195,6 +198,7 @@ final class Host {
     void beginAnew() {
         wrong = null;
         keepsRun = false;
+        hasBegunToSetAside = false;
         id = name;
         isFounder = false;
         hasOpened = false;

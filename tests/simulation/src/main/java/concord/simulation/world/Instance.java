@@ -6,6 +6,7 @@ import concord.core.spi.Event;
 import concord.core.spi.Observer;
 import concord.raft.apply.LogClock;
 import concord.raft.disk.RepairAdvice;
+import concord.raft.members.StaleCopyDetector;
 import concord.simulation.RareState;
 import concord.simulation.check.Configurations;
 import concord.simulation.check.Grants;
@@ -33,6 +34,7 @@ final class Instance implements Observer {
     final SimulatedProcess process;
     final Host host;
     final Stalls stalls;
+    final Endings endings;
     private final Grants grants;
     private final World world;
     private final int refusedWritesBefore;
@@ -45,9 +47,13 @@ final class Instance implements Observer {
     Replay.@Nullable Member machine;
     @Nullable Application application;
     @Nullable LogClock clock;
+    @Nullable StaleCopyDetector staleCopies;
 
     /// Whether it has been elected, and its engine has not yet been told of the end of that.
     boolean believesToLead;
+
+    /// Whether its engine has begun to stop, which the application learns later.
+    boolean hasFailed;
 
     /// The term of the last append with entries, and its way.
     long appendedTerm;
@@ -69,6 +75,7 @@ final class Instance implements Observer {
         this.process = host.newProcess();
         this.stalls = new Stalls(world.timeline, world::troubleEnd);
         this.grants = new Grants(world.timeline);
+        this.endings = new Endings(this);
         this.healthySince = World.now();
         this.refusedWritesBefore = host.disk.refusedWrites();
         this.failedSyncsBefore = host.disk.failedSyncs();
@@ -77,6 +84,11 @@ final class Instance implements Observer {
     /// The member, from when it is open until it is told to stop.
     Optional<Concord> member() {
         return stop.isDone() ? Optional.empty() : Optional.ofNullable(member);
+    }
+
+    /// Whether its member is open, and its engine has not failed.
+    boolean isServing() {
+        return member().isPresent() && !hasFailed;
     }
 
     /// Its Ratis server, while that runs.
@@ -123,7 +135,7 @@ final class Instance implements Observer {
                 + (member().isEmpty() ? stacks() : "");
     }
 
-    private String stacks() {
+    String stacks() {
         return process.threads().stream()
                 .map(thread ->
                         Stream.of(thread.getStackTrace())
@@ -140,6 +152,7 @@ final class Instance implements Observer {
     /// Looks for calls that wait without a cause. Called periodically.
     void checkProgress() {
         stalls.check();
+        endings.check();
         healthySince =
                 world.isInHealthyMajority(host)
                         ? Math.max(healthySince, world.lastStir())
@@ -187,6 +200,12 @@ final class Instance implements Observer {
                 application.start();
             }
             stop.join();
+            if (world.isOver
+                    && staleCopies != null
+                    && server().isPresent()
+                    && world.dice.oneIn(4)) {
+                CopyProbes.confront(host, staleCopies);
+            }
         } catch (ConcordException e) {
             if (stop.isDone()) {
                 world.timeline.note("has not opened: " + e.getMessage());
@@ -195,6 +214,7 @@ final class Instance implements Observer {
             }
         }
         stalls.closed();
+        endings.awaitClosed();
         world.timeline.note("exits");
         end(false);
         stop.join().run();

@@ -45,6 +45,11 @@ public final class Probes {
         if (host.wrong instanceof WrongDisk.Copy copy && copy.isBesideWitness()) {
             world().timeline.fail(host + " starts from a copy, although a witness runs");
         }
+        if (host.wrong instanceof WrongDisk.Damaged
+                && host.hasBegunToSetAside
+                && !host.id.equals(server.getId().toString())) {
+            host.beginAnew(); // its last process was killed just after it had moved the files
+        }
         host.id = server.getId().toString();
         host.running().ifPresent(it -> it.raft = server);
         world().era.raft.starts(server, host.disk, !host.wasTouched);
@@ -100,6 +105,10 @@ public final class Probes {
 
     public static void isRefused(Object mark, String why) {
         world().fork.refused(Host.current(), why);
+    }
+
+    public static void beginsToSetAside() {
+        Host.current().hasBegunToSetAside = true;
     }
 
     public static void setsAside() {

@@ -55,11 +55,18 @@ public final class ProcessHooks {
             case AtomicLong _ -> new AtomicLong(1);
             case Map<?, ?> _ -> new ConcurrentHashMap<>();
             case Semaphore permits -> new Semaphore(permits.availablePermits());
-            case ScheduledThreadPoolExecutor timer ->
-                    new ScheduledThreadPoolExecutor(1, timer.getThreadFactory());
+            case ScheduledThreadPoolExecutor timer -> anotherTimer(timer);
             case ThreadPoolExecutor pool -> Executors.newCachedThreadPool(pool.getThreadFactory());
             default -> construct(shared);
         };
+    }
+
+    private static Object anotherTimer(ScheduledThreadPoolExecutor like) {
+        var timer = new ScheduledThreadPoolExecutor(1, like.getThreadFactory());
+        timer.setRemoveOnCancelPolicy(like.getRemoveOnCancelPolicy());
+        timer.setKeepAliveTime(like.getKeepAliveTime(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
+        timer.allowCoreThreadTimeOut(like.allowsCoreThreadTimeOut());
+        return timer;
     }
 
     /// Calls the only constructor of an object's class, with the fields of the same types.
@@ -78,6 +85,11 @@ public final class ProcessHooks {
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("cannot make another " + like.getClass(), e);
         }
+    }
+
+    /// The time from which a member numbers its session. Some start before their clock is set.
+    public static long startTime(long wallClockMillis) {
+        return wallClockMillis - (Host.current().world.dice.oneIn(4) ? Nemesis.JUMP_MILLIS : 0);
     }
 
     /// The lock of a directory is not simulated.

@@ -6,19 +6,27 @@ import concord.core.Consistency;
 import concord.core.Store;
 import concord.simulation.RareState;
 import concord.simulation.client.LastCalls;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 /// The course of every seed: twenty seconds of clients, changes and faults, after which every
-/// member must serve again. Some seeds then end with a [Fork].
+/// member must serve again. Nothing may be left of its calls. The seed ends with a [Fork], or else
+/// all members close.
 final class Scenario {
 
     private static final long TICK_MILLIS = 100;
 
     /// Longer than the slowest wait of the product: a minute for a founder that has vanished.
     private static final long RECOVERY_LIMIT = 90_000 * World.MILLI;
+
+    /// Longer than any TTL, and than the timeout of any request.
+    private static final long REST_LIMIT = 30_000 * World.MILLI;
+
+    /// A close, and the idle time of the last thread.
+    private static final long EXIT_LIMIT = 200_000 * World.MILLI;
 
     private final World world;
     private final Disaster disaster;
@@ -50,9 +58,12 @@ final class Scenario {
         world.timeline.note("all faults have ended");
         awaitMajority();
         awaitService();
+        awaitRest();
         world.era.clients.check();
         if (world.dice.oneIn(3)) {
             world.fork.run();
+        } else {
+            closeAll();
         }
     }
 
@@ -109,6 +120,52 @@ final class Scenario {
 
             requireTime("no service after the faults have ended: " + String.join("; ", waiting));
             tick();
+        }
+    }
+
+    private void awaitRest() {
+        long limit = World.now() + REST_LIMIT;
+        for (List<String> left = leftovers();
+                !left.isEmpty() && world.hasMajority();
+                left = leftovers()) {
+            if (World.now() > limit) {
+                world.timeline.fail("the last calls leave " + left);
+            }
+            tick();
+        }
+    }
+
+    private List<String> leftovers() {
+        List<Instance> served =
+                world.open()
+                        .filter(it -> mustServe(it.host) && "".equals(problems.get(it)))
+                        .toList();
+        List<String> left = new ArrayList<>();
+        served.forEach(at -> at.endings.remaining().forEach(it -> left.add(it + " at " + at.host)));
+        if (!served.isEmpty()) {
+            world.era.replay.newest().leases().keySet().forEach(it -> left.add("lease " + it));
+        }
+        return left;
+    }
+
+    private void closeAll() {
+        world.timeline.note("all members close");
+        world.isOver = true;
+        world.timeline.stopClock();
+        long limit = World.now() + EXIT_LIMIT;
+        world.nemesis.disturbs(World.now());
+        List<Instance> all = world.hosts.stream().flatMap(it -> it.running().stream()).toList();
+        for (Instance it : all) {
+            it.host.logBlockedUntil = 0;
+            it.stop(() -> {});
+        }
+        for (Instance it : all) {
+            while (it.process.isAlive()) {
+                if (World.now() > limit) {
+                    world.timeline.fail(it.host + " does not close" + it.stacks());
+                }
+                World.sleep(1_000);
+            }
         }
     }
 

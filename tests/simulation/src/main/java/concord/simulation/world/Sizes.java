@@ -1,49 +1,90 @@
 package concord.simulation.world;
 
+import concord.core.machine.StateBounds;
+import concord.simulation.Bound;
 import concord.simulation.Dice;
+import concord.simulation.check.Timeline;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
 
-/// The sizes of a seed, in place of those that are constants in the product.
-public record Sizes(
-        int batchBytes,
-        int windowBytes,
-        int appendEntries,
-        int segmentBytes,
-        int chunkBytes,
-        int snapshotLogBytes) {
+/// The size of each [Bound] in a seed. Woven code names a bound by its place in that list.
+public final class Sizes {
 
-    static Sizes choose(Dice dice) {
-        return new Sizes(
-                dice.oneOf(150, 1000, 1 << 16),
-                dice.oneOf(1500, 1 << 20, 1 << 20),
-                dice.oneOf(1, 3, 20, 1024),
-                dice.oneOf(1024, 4096, 32768),
-                dice.oneOf(500, 1 << 16),
-                dice.oneOf(700, 4000, 1 << 20));
+    private static final List<Bound> BOUNDS = List.of(Bound.values());
+
+    /// Static, since the checks also run the product's code, on no machine.
+    private static @Nullable Sizes current;
+
+    private final Map<Bound, Integer> chosen = new EnumMap<>(Bound.class);
+    private final Timeline timeline;
+
+    private Sizes(Dice dice, Timeline timeline) {
+        this.timeline = timeline;
+        BOUNDS.forEach(it -> chosen.put(it, it.choose(dice)));
     }
 
-    public static int batch() {
-        return Host.current().world.sizes.batchBytes;
+    /// Chooses the sizes for the simulation that begins.
+    static Sizes choose(Dice dice, Timeline timeline) {
+        current = new Sizes(dice, timeline);
+        return current;
     }
 
-    /// What may be pending or in flight.
-    public static long window() {
-        return Host.current().world.sizes.windowBytes;
+    int of(Bound bound) {
+        return Objects.requireNonNull(chosen.get(bound));
     }
 
-    public static long entriesInAppend() {
-        return Host.current().world.sizes.appendEntries;
+    @Override
+    public String toString() {
+        return chosen.toString().replace("bound on ", "");
     }
 
-    public static SizeInBytes segment() {
-        return SizeInBytes.valueOf(Host.current().world.sizes.segmentBytes);
+    // The hooks.
+
+    public static int size(int bound) {
+        return Objects.requireNonNull(current).of(BOUNDS.get(bound));
     }
 
-    public static SizeInBytes chunk() {
-        return SizeInBytes.valueOf(Host.current().world.sizes.chunkBytes);
+    public static void reaches(int bound) {
+        Objects.requireNonNull(current).timeline.reach(BOUNDS.get(bound));
     }
 
-    public static SizeInBytes preallocated() {
-        return SizeInBytes.valueOf(1024);
+    /// Sees a comparison in the enforcer of a bound.
+    ///
+    /// @param excess 1 if the comparison asks for more than the limit, and otherwise 0
+    public static void compares(long amount, long limit, int excess, int bound) {
+        if (amount >= limit + excess && limit == size(bound)) {
+            reaches(bound);
+        }
+    }
+
+    public static void cuts(long amount, long limit, int bound) {
+        if (amount > limit) {
+            reaches(bound);
+        }
+    }
+
+    public static SizeInBytes inBytes(int size) {
+        return SizeInBytes.valueOf(size);
+    }
+
+    /// The bounds of the replicated state. The model follows those of the members.
+    public static StateBounds shrink(StateBounds real) {
+        Sizes sizes = Objects.requireNonNull(current);
+        return new StateBounds(
+                real.sessions(),
+                sizes.of(Bound.TOKENS),
+                real.roles(),
+                real.expiredPerEntry(),
+                new StateBounds.Records(
+                        sizes.of(Bound.KEPT_REPLIES),
+                        sizes.of(Bound.KEPT_REPLY_BYTES),
+                        sizes.of(Bound.LARGEST_KEPT_REPLY),
+                        real.records().ageMillis()),
+                new StateBounds.Backfill(
+                        sizes.of(Bound.BACKFILLED_KEYS), sizes.of(Bound.BACKFILLED_BYTES)));
     }
 }

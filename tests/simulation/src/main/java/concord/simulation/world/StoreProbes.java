@@ -3,27 +3,36 @@ package concord.simulation.world;
 import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Consistency;
+import concord.core.Entry;
 import concord.core.ErrorCode;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.command.Command;
 import concord.core.command.Reply;
+import concord.core.command.RestoreCommand;
 import concord.core.machine.Pending;
 import concord.core.machine.StoreMachine;
 import concord.core.recipe.KeptLease;
 import concord.core.spi.Machine;
 import concord.core.spi.Position;
 import concord.core.spi.Proposal;
+import concord.simulation.Bound;
 import concord.simulation.check.Barriers;
 import concord.simulation.check.Era;
+import concord.simulation.check.Peek;
 import concord.simulation.check.Replay;
 import concord.simulation.check.Stalls;
 import concord.simulation.client.Holds;
+import concord.simulation.kernel.JdkHooks;
 import concord.simulation.kernel.Scheduler;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The calls that are woven into the store and its recipes, to tell the checks what they do. Those
@@ -80,6 +89,9 @@ public final class StoreProbes {
 
     public static void proposes(Object pending, Command command) {
         world().proposals.proposed(command);
+        if (command instanceof RestoreCommand.Append piece && piece.offset() > 0) {
+            world().timeline.reach(Bound.RESTORED_PIECE);
+        }
     }
 
     public static void queues(Object committer, Proposal proposal) {
@@ -126,6 +138,12 @@ public final class StoreProbes {
                     var _ =
                             barrier.thenRun(
                                     () -> era.barriers.passes(read, at.process, at.appliedIndex));
+                    var _ =
+                            barrier.whenComplete((_, failure) -> {
+                                if (failure != null && at.isServing()) {
+                                    era.barriers.fails(read, failure);
+                                }
+                            });
                 });
     }
 
@@ -149,12 +167,18 @@ public final class StoreProbes {
         Holds.LEASE.get().set(Optional.of(lease));
         Era era = world().era;
         if (world().dice.oneIn(2)) {
-            Thread.startVirtualThread(() -> {
-                do {
-                    Scheduler.get()
-                            .stall(Math.max(0, era.leases.deadlineNanos(lease.id()) - World.now()));
-                } while (lease.isHeld());
-            });
+            Thread.ofVirtual()
+                    .name("probe")
+                    .start(() -> {
+                        do {
+                            Scheduler.get()
+                                    .stall(
+                                            Math.max(
+                                                    0,
+                                                    era.leases.deadlineNanos(lease.id())
+                                                            - World.now()));
+                        } while (lease.isHeld());
+                    });
         }
     }
 
@@ -162,5 +186,42 @@ public final class StoreProbes {
         if (isHeld) {
             world().era.leases.saysHeld(lease.id());
         }
+    }
+
+    /// The waiters' copy of a queue is the queue of its revision.
+    public static void copiesQueue(Object places, Changes last) {
+        String prefix = Peek.at(places, "prefix", String.class);
+        Map<?, ?> copy = Peek.at(places, "arrivals", Map.class);
+        world().era
+                .replay
+                .revisions()
+                .at(last.revision())
+                .map(it ->
+                        Holds.queue(it, prefix).stream()
+                                .collect(Collectors.toMap(Entry::key, Entry::createRevision)))
+                .filter(it -> !it.equals(copy))
+                .ifPresent(it ->
+                        world().timeline
+                                .fail(
+                                        "waiters have a wrong copy of the queue %s:\n%s\nThe model has %s"
+                                                .formatted(prefix, copy, it)));
+    }
+
+    public static void creates(Object holder) {
+        if (JdkHooks.isPreemptible() && !Scheduler.get().process().host().isEmpty()) {
+            instance().ifPresent(it -> it.endings.leftovers.add(holder));
+        }
+    }
+
+    public static void parks(Object timer) {
+        AtomicReferenceArray<?> slots = Peek.at(timer, "parked", AtomicReferenceArray.class);
+        if (IntStream.range(0, slots.length()).allMatch(it -> slots.get(it) != null)) {
+            world().timeline.reach(Bound.TIMER_SLOTS);
+        }
+    }
+
+    public static void stops() {
+        instance().ifPresent(it -> it.hasFailed = true);
+        world().noteDisruption();
     }
 }

@@ -2,6 +2,7 @@ package concord.simulation.world;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.simulation.Bound;
 import concord.simulation.Dice;
 import concord.simulation.check.Era;
 import concord.simulation.check.Proposals;
@@ -10,6 +11,7 @@ import concord.simulation.client.Workload;
 import concord.simulation.kernel.Scheduler;
 import concord.simulation.net.Network;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,10 @@ final class World {
     private final long discoveryLag;
     Era era;
     String founders = "";
+
+    /// Whether all members have been told to close for good.
+    boolean isOver;
+
     private long troubleNanos;
     private int names;
     private int ports = 7000;
@@ -80,11 +86,15 @@ final class World {
                                 Kind.AUTOPILOT,
                                 Kind.AUTOPILOT,
                                 Kind.AUTOPILOT));
-        this.sizes = Sizes.choose(dice);
+        this.sizes = Sizes.choose(dice, timeline);
         int latencyMicros = dice.oneOf(100, 100, 1_000, 10_000);
         this.network = new Network(latencyMicros * 1_000L);
         this.syncNanos = dice.oneOf(300, 300, 2_000, 8_000) * 1_000L;
-        this.workload = new Workload(dice);
+        this.workload =
+                new Workload(
+                        dice,
+                        sizes.of(Bound.LANE_THREADS),
+                        Duration.ofNanos(4_000L * latencyMicros + 2 * syncNanos));
         this.proposals = new Proposals(timeline);
         this.leavesOnStop = kind == Kind.AUTOPILOT && !dice.oneIn(4);
         this.zones = kind == Kind.AUTOPILOT ? dice.oneOf(0, 0, 2, 3) : 0;
@@ -109,11 +119,13 @@ final class World {
     }
 
     private void configure(int size) {
-        settings.put("snapshot.log-bytes", "" + sizes.snapshotLogBytes());
+        settings.put("snapshot.log-bytes", "" + dice.oneOf(700, 4000, 1 << 20));
         settings.put("cluster.check-interval", dice.oneOf(0, 0, 5) + "s");
         if (!dice.oneIn(3)) {
             settings.put("history.revisions", "" + dice.oneOf(1, 4, 20));
             settings.put("history.age", "0s");
+        } else if (dice.oneIn(2)) {
+            settings.put("history.max-bytes", "" + sizes.of(Bound.HISTORY_BYTES));
         }
         switch (kind) {
             case BY_HAND -> {}
