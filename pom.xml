@@ -114,6 +114,8 @@
     <jacoco.plugin.version>0.8.15</jacoco.plugin.version>
     <jar.plugin.version>3.5.1</jar.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
+    <pitest.plugin.version>1.30.2</pitest.plugin.version>
+    <pitest.junit.version>1.2.3</pitest.junit.version>
     <protobuf.plugin.version>2.13.0</protobuf.plugin.version>
     <resources.plugin.version>3.5.0</resources.plugin.version>
     <source.plugin.version>3.4.0</source.plugin.version>
@@ -708,6 +710,42 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <!-- Mutation tests of the classes that core and raft list: `./build -Ppit -pl modules/concord.raft -am verify`. -->
+    <profile>
+      <id>pit</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <maven.source.skip>true</maven.source.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-maven</artifactId>
+              <version>${pitest.plugin.version}</version>
+              <dependencies>
+                <dependency>
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-junit5-plugin</artifactId>
+                  <version>${pitest.junit.version}</version>
+                </dependency>
+              </dependencies>
+              <configuration>
+                <skipTests>false</skipTests>
+                <parseSurefireConfig>false</parseSurefireConfig>
+                <parseSurefireArgLine>false</parseSurefireArgLine>
+                <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dseed=1 -Dseeds=2 -Dwait.seconds=1</argLine>
+                <excludedGroups>long,system</excludedGroups>
+                <threads>2</threads>
+                <outputFormats>CSV,HTML</outputFormats>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <!-- The development loop: `./build -q -Dquick -pl modules/concord.core -am test`. -->

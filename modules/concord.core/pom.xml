@@ -68,4 +68,64 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>pit</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <id>queues</id>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/pit/queues</reportsDirectory>
+                  <targetClasses>
+                    <glob>concord.core.recipe.Places*</glob>
+                    <glob>concord.core.recipe.Queue*</glob>
+                    <glob>concord.core.recipe.Waiters*</glob>
+                    <glob>concord.core.watch.*</glob>
+                  </targetClasses>
+                  <targetTests>
+                    <glob>concord.core.recipe.Queue*Test</glob>
+                    <glob>concord.core.recipe.WaitersTest</glob>
+                    <glob>concord.core.watch.FailuresTest</glob>
+                    <glob>concord.core.watch.WatchDispatcherTest</glob>
+                  </targetTests>
+                </configuration>
+              </execution>
+              <execution>
+                <id>machine</id>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/pit/machine</reportsDirectory>
+                  <targetClasses>
+                    <glob>concord.core.machine.*</glob>
+                  </targetClasses>
+                  <targetTests>
+                    <glob>concord.core.machine.*Test</glob>
+                  </targetTests>
+                  <excludedTestClasses>
+                    <glob>*DamageTest</glob>
+                    <glob>*OldEntriesTest</glob>
+                    <glob>*RawJsonTest</glob>
+                    <glob>*ReadersTest</glob>
+                    <glob>*ScenariosTest</glob>
+                    <glob>*SkippedRevisionsTest</glob>
+                  </excludedTestClasses>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -56,4 +56,55 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>pit</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/pit/rules</reportsDirectory>
+                  <targetClasses>
+                    <glob>concord.raft.disk.Verdict*</glob>
+                    <glob>concord.raft.disk.*Rules</glob>
+                    <glob>concord.raft.disk.GroupState$Scanned</glob>
+                    <glob>concord.raft.disk.SegmentScan*</glob>
+                    <glob>concord.raft.leader.Planner*</glob>
+                    <glob>concord.raft.leader.Seats</glob>
+                    <glob>concord.raft.autopilot.AutopilotPlanner*</glob>
+                    <glob>concord.raft.bootstrap.Formation</glob>
+                    <glob>concord.raft.bootstrap.Formation$*</glob>
+                    <glob>concord.raft.bootstrap.Participant*</glob>
+                    <glob>concord.raft.bootstrap.RestoreAgreement*</glob>
+                    <glob>concord.raft.members.StaleCopyDetector</glob>
+                    <glob>concord.raft.message.Lineage*</glob>
+                    <glob>concord.raft.message.Sighting</glob>
+                  </targetClasses>
+                  <targetTests>
+                    <glob>*RulesTest</glob>
+                    <glob>*PlannerTest</glob>
+                    <glob>*LineageTest</glob>
+                    <glob>concord.raft.disk.SegmentScanTest</glob>
+                    <glob>concord.raft.leader.MemberLimitTest</glob>
+                    <glob>concord.raft.bootstrap.ParticipantTest</glob>
+                    <glob>concord.raft.bootstrap.RestoreAgreementTest</glob>
+                    <glob>concord.raft.members.StaleCopyDetectorTest</glob>
+                  </targetTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

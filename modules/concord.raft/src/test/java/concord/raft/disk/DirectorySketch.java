@@ -175,7 +175,7 @@ final class DirectorySketch {
                 file("format", notes),
                 file(
                         "identity",
-                        new Identity.Summary("N1", promisedIn.toString(), promised, false)),
+                        new Identity.Summary("N1", promisedIn.toString(), promised, Map.of())),
                 cluster,
                 file("formation", formation),
                 this.<JsonNode>file("reunion", Json.object()),

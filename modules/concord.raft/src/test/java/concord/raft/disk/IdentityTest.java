@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -62,7 +64,7 @@ class IdentityTest {
             identity.save();
             DurableState most = state(Math.max(first, second), Math.max(1, 3 - second));
             assertEquals(
-                    new Identity.Summary(identity.directory(), CLUSTER.toString(), most, false),
+                    new Identity.Summary(identity.directory(), CLUSTER.toString(), most, Map.of()),
                     stored());
             assertEquals(most.index(), Identity.open(data).index());
         });
@@ -90,7 +92,7 @@ class IdentityTest {
             assertEquals(
                     (stale.contains(next) ? MET : next).sighting(),
                     Identity.open(data).sighting("n2"));
-            assertTrue(stored().hasMetOthers());
+            assertEquals(Set.of("n2"), stored().sightings().keySet());
         });
     }
 
