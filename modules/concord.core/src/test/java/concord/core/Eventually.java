@@ -18,7 +18,8 @@ public final class Eventually {
     public static void await(BooleanSupplier condition) {
         long begun = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - begun < LIMIT.toNanos(), "the condition has not come true");
+            assertTrue(
+                    System.nanoTime() - begun < LIMIT.toNanos(), "the condition has not come true");
             LockSupport.parkNanos(50_000);
         }
     }

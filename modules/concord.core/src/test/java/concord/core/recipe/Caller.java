@@ -15,8 +15,8 @@ record Caller<T>(Thread thread, FutureTask<T> result) {
     }
 
     T get() {
- return resultOf(result);
-}
+        return resultOf(result);
+    }
 
     /// Waits until the call has returned, or waits for something.
     Caller<T> settled() {

@@ -57,7 +57,8 @@ class FailuresTest {
             member.store().put("key", Value.of(1));
 
             var ended =
-                    assertThrows(ConcordException.Unavailable.class, () -> other.poll(Eventually.LIMIT));
+                    assertThrows(
+                            ConcordException.Unavailable.class, () -> other.poll(Eventually.LIMIT));
             assertFalse(member.status().ready());
             String why = member.status().problem().orElseThrow();
             assertTrue(why.contains("concord-hub has died (java.lang.LinkageError: planted)"), why);

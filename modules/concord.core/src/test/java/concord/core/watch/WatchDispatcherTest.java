@@ -168,7 +168,10 @@ class WatchDispatcherTest {
         put("0");
         resumed.complete(true);
         all.forEach(it ->
-                assertThrows(ConcordException.Compacted.class, () -> it.watcher.poll(Eventually.LIMIT), it::toString));
+                assertThrows(
+                        ConcordException.Compacted.class,
+                        () -> it.watcher.poll(Eventually.LIMIT),
+                        it::toString));
     }
 
     @Test
