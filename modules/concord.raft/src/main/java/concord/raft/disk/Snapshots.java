@@ -141,8 +141,10 @@ public final class Snapshots {
         }
     }
 
-    private synchronized void failed(long coveredBytes) {
-        failedBytes += coveredBytes;
+    private synchronized void failed(TermIndex at, long coveredBytes) {
+        if (at.getIndex() > durableIndex) {
+            failedBytes += coveredBytes;
+        }
     }
 
     /// Whether there is a snapshot that was not loaded yet.
@@ -267,7 +269,7 @@ public final class Snapshots {
 
     private boolean hasRoom() {
         try {
-            return space.has(Math.max(uncoveredBytes(), lastBytes));
+            return space.has(Math.max(logBytes, lastBytes));
         } catch (IOException e) {
             return false;
         }
@@ -290,7 +292,7 @@ public final class Snapshots {
             if (cancelled) {
                 LOG.log(System.Logger.Level.DEBUG, "the snapshot was cancelled", e);
             } else {
-                failed(coveredBytes);
+                failed(at, coveredBytes);
                 observer.on(new Event.SnapshotFailed(at.getIndex(), e));
             }
         } finally {

@@ -113,6 +113,7 @@ record Planner(boolean autopilot, int voters) {
         }
         Membership next = before;
         if (!isAdmitted(peer, before)) {
+            requireNew(add.id(), before); // only now is its directory known
             next = before.withLearner(peer.toRaftPeer()).with(new Seat(0, peer.id(), "", true));
         }
         if (atOnce) {

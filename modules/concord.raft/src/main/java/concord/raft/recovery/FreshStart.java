@@ -105,9 +105,10 @@ public final class FreshStart {
 
     private static boolean haveItsCommits(List<Handshake> answers, RefusedData data) {
         List<Handshake> reliable = answers.stream().filter(data::canRelyOn).toList();
-        return data.configurations().stream()
-                        .filter(it -> StartInquiry.coverEveryMajority(reliable, it))
-                        .count()
-                == data.logs().size();
+        return answers.stream().anyMatch(it -> it.health().committed() >= data.state().committed())
+                && data.configurations().stream()
+                                .filter(it -> StartInquiry.coverEveryMajority(reliable, it))
+                                .count()
+                        == data.logs().size();
     }
 }

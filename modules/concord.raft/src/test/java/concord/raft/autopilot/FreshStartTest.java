@@ -134,6 +134,9 @@ class FreshStartTest {
             }
             fleet.start("b", "c");
             assertKeptWhicheverIsGarbled(fleet, "a", "identity");
+            Path log = Files.move(fleet.directory("a").resolve("raft"), directory.resolve("moved"));
+            assertFails(fleet, RepairAdvice.ONLY_COPY);
+            Directories.putBack(log, Files.createDirectories(fleet.directory("a").resolve("raft")));
             write(fleet, "b", 60);
             assertKeptWhicheverIsGarbled(fleet, "a", "format");
         }

@@ -81,6 +81,19 @@ class PlannerRulesTest {
     }
 
     @Test
+    void anAdditionCannotBeRepeatedWithAnotherDirectory() {
+        forAll(any -> {
+            Membership before =
+                    cluster(any).map(it -> peer(Membership.name(it)).in("first").toRaftPeer());
+            String id = any.in(NAMES);
+            var add = new Message.Add(id, id + ":1", "", false);
+            onlyIf(
+                    before.find(id).isEmpty() && before.voters().size() < Cluster.MAX_MEMBERS,
+                    () -> Planner.admit(seen(before), add, peer(id).in("wiped")));
+        });
+    }
+
+    @Test
     void anAdditionIsRefusedOrEndsWithAVote() {
         forAll(any -> {
             Membership before = cluster(any);
