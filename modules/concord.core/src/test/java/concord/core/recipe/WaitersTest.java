@@ -18,9 +18,15 @@ import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
+import concord.core.Watcher;
+import concord.core.facade.StoreFacade;
+import concord.core.request.Context;
+import concord.core.request.Handler;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.Request;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,9 +61,14 @@ class WaitersTest {
     private final Store store = concord.store();
     private final List<Request<?>> requests = new CopyOnWriteArrayList<>();
     private final Map<String, ConcordException> failures = new ConcurrentHashMap<>();
+    private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+
+    /// The revision that the member lists while it lags, or 0.
+    private final AtomicLong lagsAt = new AtomicLong();
+
     private final Store client =
             Intercepted.store(
-                    store,
+                    member((StoreFacade) store),
                     (request, _) -> {
                         ConcordException failure = failures.remove(name(request));
                         if (failure != null) {
@@ -71,6 +83,30 @@ class WaitersTest {
     @AfterEach
     void close() {
         concord.close();
+    }
+
+    /// Returns a store that can lag, and whose watches the test can break.
+    private Store member(StoreFacade real) {
+        InvocationHandler calls =
+                (_, method, arguments) -> {
+                    if (!method.getName().equals("handle")) {
+                        return method.invoke(real.handler(), arguments);
+                    }
+                    Request<?> request = (Request<?>) arguments[0];
+                    if (request instanceof KeyRequest.ListRange(Range range) && lagsAt.get() > 0) {
+                        return store.list(range.at(lagsAt.get()));
+                    }
+                    Object result = real.handler().handle(request, (Context) arguments[1]);
+                    if (result instanceof Watcher watcher) {
+                        watchers.add(watcher);
+                    }
+                    return result;
+                };
+        return new StoreFacade(
+                (Handler)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(), new Class<?>[] {Handler.class}, calls),
+                real.context());
     }
 
     private static String name(Request<?> request) {
@@ -132,7 +168,7 @@ class WaitersTest {
                                 .from(newest().createRevision() + 1)),
                 watches());
         store.leases().revoke(second);
-        await(() -> watches().size() == 2);
+        await(() -> watches().size() >= 2);
         assertAcquireInTurn(List.of(waiter));
     }
 
@@ -141,7 +177,7 @@ class WaitersTest {
         Caller<Lock.Held> first = waiter();
         Entry place = newest();
         Caller<Lock.Held> second = waiter();
-        await(() -> watches().size() == 2);
+        await(() -> watches().size() >= 2);
         assertEquals(Watch.prefix(QUEUE).range(), watches().getLast().range());
         assertTrue(watches().getLast().from().orElseThrow() > place.createRevision());
         store.delete(place.key());
@@ -188,6 +224,21 @@ class WaitersTest {
         Caller<Lock.Held> waiter = waiter();
         assertEquals(2, requests.stream().filter(KeyRequest.ListRange.class::isInstance).count());
         assertAcquireInTurn(List.of(waiter));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void waitersReplaceAWatchThatHasEnded(int count) {
+        List<Caller<Lock.Held>> waiters = Stream.generate(this::waiter).limit(count).toList();
+        await(() -> watchers.size() >= count);
+        watchers.forEach(Watcher::close);
+        assertAcquireInTurn(waiters);
+    }
+
+    @Test
+    void aWaiterFollowsAMemberWhoseListLacksItsKey() {
+        lagsAt.set(newest().createRevision());
+        assertAcquireInTurn(List.of(waiter()));
     }
 
     @Test
