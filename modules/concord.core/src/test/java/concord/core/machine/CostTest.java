@@ -2,8 +2,11 @@ package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Comparison;
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.CountedRange;
 import concord.core.Delete;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +108,17 @@ class CostTest {
                         new Command.Transact(
                                 Txn.of(large, large.when(new Condition.Where(many))))));
         assertEquals(new StoreMachine.Counts(0, 0, 0), driver.machine.counts());
+    }
+
+    @Test
+    void aReadBeyondItsLimitIsRefused() {
+        Driver driver = new Driver();
+        driver.ride(new Command.Write(Put.of("a", Value.raw(new byte[8 << 20]))));
+        Predicate many = new Predicate.Or(Collections.nCopies(500, Predicate.exists("")));
+        try (View view = driver.machine.view(OptionalLong.empty())) {
+            var refusal = assertThrows(ConcordException.InvalidRequest.class, () -> view.page(Query.all().where(many)));
+            assertTrue(refusal.toString().contains("too much computation"), refusal::toString);
+        }
     }
 
     /// Searches for the least budget that suffices.

@@ -1,8 +1,10 @@
 package concord.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import concord.core.Amend;
+import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.CountedRange;
 import concord.core.Delete;
@@ -10,6 +12,7 @@ import concord.core.DeleteRange;
 import concord.core.Get;
 import concord.core.Index;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Predicate;
@@ -19,14 +22,17 @@ import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.model.Keys;
 import concord.core.model.State;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +121,37 @@ class SmallCasesTest {
                         new Command.Write(Put.of(KEYS.get(1), ONE).ttl(Duration.ofMillis(5))),
                         new Command.Write(Put.of(KEYS.get(2), ONE))));
         check.apply(new LogEntry(1, 5, command));
+    }
+
+    /// Each member hashes its keys differently, and a few keys are often in order by chance.
+    @Test
+    void manyKeysThatEndTogetherDoSoInKeyOrder() throws IOException {
+        List<Key> keys = IntStream.range(10, 40).mapToObj(it -> Key.of("key" + it)).toList();
+        for (Lifetime lifetime : List.of(Lifetime.lease(1), Lifetime.ttl(Duration.ofMillis(1)))) {
+            Stream<Put> puts = keys.reversed().stream().map(it -> Put.of(it, ONE).lifetime(lifetime));
+            StoreMachine filled = new StoreMachine();
+            new LogEntry(0, 0, new Command.GrantChosen(1, 1), new Command.CreateIndex(Index.of("all", "")), transact(puts.toArray(Put[]::new))).ride(filled);
+            for (LogEntry end : List.of(
+                    new LogEntry(1, 1),
+                    new LogEntry(1, 0, new Command.Revoke(1), transact(DeleteRange.all())),
+                    new LogEntry(1, 0, new Command.DeleteWhere(Query.all().where(Predicate.equal("", ONE)))))) {
+                StoreMachine machine = Images.loaded(Images.snapshot(filled), filled.bounds());
+                end.ride(machine);
+                List<Key> ended = new ArrayList<>();
+                machine.changedKeys(machine.counts().revision(), ended::add);
+                assertEquals(keys, ended, end::toString);
+            }
+        }
+    }
+
+    @Test
+    void anEntryOfAnUnknownFormatChangesNothing() {
+        for (int format : List.of(Codec.OLDEST_FORMAT - 1, Codec.FORMAT + 1)) {
+            StoreMachine machine = new StoreMachine();
+            var entry = new LogEntry(Driver.position(1), format, List.of(transact(Put.of("a", ONE))));
+            assertThrows(ConcordException.Damaged.class, () -> entry.replay(machine));
+            assertEquals(0, machine.counts().revision());
+        }
     }
 
     @Test
