@@ -52,7 +52,7 @@ final class BackwardLines extends LineSource {
             if (position == 0) {
                 return found(0);
             }
-            if (end > LINE_MAX_BYTES) {
+            if (end - 1 > LINE_MAX_BYTES) { // without the terminator
                 throw new TooLong();
             }
             at += fill();
