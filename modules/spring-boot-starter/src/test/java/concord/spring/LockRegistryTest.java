@@ -1,5 +1,6 @@
 package concord.spring;
 
+import java.util.stream.IntStream;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -83,6 +84,24 @@ class LockRegistryTest {
         assertEquals(0, store.count(Range.prefix("locks/")));
         System.gc();
         assertNull(lock.get());
+    }
+
+    @Test
+    void aFullRegistryForgetsTheKeysOfUnusedLocksOnly() {
+        assertTrue(registry.obtain("held").tryLock());
+        WeakReference<String> unused = obtained(0);
+        System.gc();
+        IntStream.range(1, 1_000).forEach(this::obtained);
+        System.gc();
+        assertNull(unused.get());
+        registry.obtain("held").unlock();
+        assertEquals(0, store.count(Range.prefix("locks/")));
+    }
+
+    private WeakReference<String> obtained(int number) {
+        String key = "job" + number;
+        registry.obtain(key);
+        return new WeakReference<>(key);
     }
 
     @Test
