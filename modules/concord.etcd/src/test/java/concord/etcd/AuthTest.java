@@ -122,6 +122,27 @@ class AuthTest {
     }
 
     @Test
+    void accountsFillOneMebibyteAndDeletingOneMakesRoom() {
+        logInWithAConcordToken();
+        int framingBytes = 10; // of a role with a long name
+        int room = (1 << 20) - storedBytes() - framingBytes;
+        etcd.call("auth/role/add", "{'name':'%s'}".formatted("x".repeat(room)));
+        assertEquals(
+                "400 users and roles would take more than 1 MiB; delete some first",
+                etcd.error("auth/role/add", "{'name':'s'}"));
+        assertEquals(1 << 20, storedBytes());
+        etcd.call("auth/role/delete", "{'role':'r'}");
+        etcd.call("auth/role/add", "{'name':'s'}");
+    }
+
+    private int storedBytes() {
+        return new Accounts(new Node(etcd.concord))
+                .read(Consistency.STRONG)
+                .stored
+                .getSerializedSize();
+    }
+
+    @Test
     void aNewPasswordEndsTokensAndTheirWatches() {
         String old = etcd.token;
         Iterator<JsonNode> watch = etcd.stream("watch", "{'create_request':{'key':<a>}}");

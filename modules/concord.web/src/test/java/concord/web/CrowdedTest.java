@@ -1,5 +1,6 @@
 package concord.web;
 
+import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,32 @@ class CrowdedTest {
         assertEquals(200, get(second, "/status").status());
         first.close();
         admitted().close();
+    }
+
+    @Test
+    void letsAProbeWaitOnlyWhileAllOverflowSlotsAreTaken() throws IOException {
+        int slots = 64;
+        Deque<Wire> silent = new ArrayDeque<>();
+        try {
+            while (silent.size() < slots - 1) {
+                silent.add(server.wire());
+            }
+            try (Wire last = server.wire()) {
+                assertEquals(200, get(last, "/health/live").status());
+            }
+            silent.add(server.wire());
+            try (Wire probe = server.wire()) {
+                probe.send("GET /api/v1/health/live HTTP/1.1\nHost: test\n\n");
+                assertTrue(probe.isSilentFor(Duration.ofMillis(100)));
+                assertEquals(200, get(first, "/status").status());
+                silent.remove().close();
+                assertEquals(200, probe.receive().status());
+            }
+        } finally {
+            for (Wire wire : silent) {
+                wire.close();
+            }
+        }
     }
 
     @Test

@@ -1,5 +1,7 @@
 package concord.web;
 
+import java.time.Duration;
+import java.net.SocketTimeoutException;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -89,6 +91,20 @@ final class Wire implements AutoCloseable {
                 throw new EOFException("the connection ended after '" + read + "'");
             }
             read.append((char) b);
+        }
+    }
+
+    /// Whether the server neither sends nor closes for this long. Consumes a byte if it sends.
+    boolean isSilentFor(Duration time) throws IOException {
+        int before = socket.getSoTimeout();
+        socket.setSoTimeout(Math.toIntExact(time.toMillis()));
+        try {
+            in.read();
+            return false;
+        } catch (SocketTimeoutException _) {
+            return true;
+        } finally {
+            socket.setSoTimeout(before);
         }
     }
 

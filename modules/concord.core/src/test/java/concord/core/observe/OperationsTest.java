@@ -69,6 +69,22 @@ class OperationsTest {
     }
 
     @Test
+    void eachOf31ObserversSeesEveryOperationAndOneMoreIsRefused() {
+        Recorder[] most = Stream.generate(Recorder::new).limit(31).toArray(Recorder[]::new);
+        try (Concord concord = open(most)) {
+            concord.store().put("k", Value.of(1));
+            assertTrue(concord.store().get("k").isPresent());
+        }
+        for (Recorder each : most) {
+            assertEquals(
+                    List.of(OperationKind.KV_PUT, OperationKind.KV_GET),
+                    each.seen().stream().map(Recorder.Seen::kind).toList());
+        }
+        Recorder[] more = Stream.generate(Recorder::new).limit(32).toArray(Recorder[]::new);
+        assertThrows(IllegalArgumentException.class, () -> open(more));
+    }
+
+    @Test
     void anOperationWithoutEffectHasItsCode() {
         try (Concord concord = open(recorder)) {
             Store store = concord.store();

@@ -1,5 +1,6 @@
 package concord.raft.peer;
 
+import concord.core.file.OpenFiles;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -54,6 +55,13 @@ class PeerPortTest {
 
     private static String failure(CompletableFuture<?> call) {
         return PeerService.reason(assertThrows(CompletionException.class, call::join));
+    }
+
+    private static Socket greeted(Mirror mirror) throws IOException {
+        Socket socket = mirror.socket();
+        socket.getOutputStream().write(GREETING);
+        assertArrayEquals(GREETING, socket.getInputStream().readNBytes(GREETING.length));
+        return socket;
     }
 
     private static void assertClosed(Socket socket) throws IOException {
@@ -136,9 +144,7 @@ class PeerPortTest {
     @ValueSource(ints = {Mirror.MAX_BYTES + 1, Integer.MAX_VALUE, -1})
     void aFrameThatIsTooLargeClosesItsConnection(int length) throws IOException {
         try (Mirror mirror = new Mirror(false);
-                Socket socket = mirror.socket()) {
-            socket.getOutputStream().write(GREETING);
-            assertArrayEquals(GREETING, socket.getInputStream().readNBytes(GREETING.length));
+                Socket socket = greeted(mirror)) {
             socket.getOutputStream().write(ByteBuffer.allocate(9).putInt(length).array());
             assertClosed(socket);
         }
@@ -162,6 +168,33 @@ class PeerPortTest {
             assertEquals(session, before.session(mirror.address));
         } finally {
             for (Socket socket : silent) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void aFullPortClosesTheConnectionThatWasSilentLongest() throws IOException {
+        List<Socket> open = new ArrayList<>();
+        try (Mirror mirror = new Mirror(false);
+                Links first = Mirror.links(false);
+                Links second = Mirror.links(false)) {
+            assertAnswers(first, mirror);
+            long session = first.session(mirror.address);
+            while (1 + open.size() < OpenFiles.forMember(256)) {
+                open.add(greeted(mirror));
+            }
+            open.getLast().shutdownOutput();
+            assertClosed(open.getLast());
+            open.add(greeted(mirror)); // takes the free place
+            assertAnswers(first, mirror);
+
+            assertAnswers(second, mirror);
+            assertClosed(open.getFirst());
+            assertAnswers(first, mirror);
+            assertEquals(session, first.session(mirror.address));
+        } finally {
+            for (Socket socket : open) {
                 socket.close();
             }
         }
