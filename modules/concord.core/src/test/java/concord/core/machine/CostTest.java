@@ -116,7 +116,10 @@ class CostTest {
         driver.ride(new Command.Write(Put.of("a", Value.raw(new byte[8 << 20]))));
         Predicate many = new Predicate.Or(Collections.nCopies(500, Predicate.exists("")));
         try (View view = driver.machine.view(OptionalLong.empty())) {
-            var refusal = assertThrows(ConcordException.InvalidRequest.class, () -> view.page(Query.all().where(many)));
+            var refusal =
+                    assertThrows(
+                            ConcordException.InvalidRequest.class,
+                            () -> view.page(Query.all().where(many)));
             assertTrue(refusal.toString().contains("too much computation"), refusal::toString);
         }
     }

@@ -128,13 +128,25 @@ class SmallCasesTest {
     void manyKeysThatEndTogetherDoSoInKeyOrder() throws IOException {
         List<Key> keys = IntStream.range(10, 40).mapToObj(it -> Key.of("key" + it)).toList();
         for (Lifetime lifetime : List.of(Lifetime.lease(1), Lifetime.ttl(Duration.ofMillis(1)))) {
-            Stream<Put> puts = keys.reversed().stream().map(it -> Put.of(it, ONE).lifetime(lifetime));
+            Stream<Put> puts =
+                    keys.reversed().stream().map(it -> Put.of(it, ONE).lifetime(lifetime));
             StoreMachine filled = new StoreMachine();
-            new LogEntry(0, 0, new Command.GrantChosen(1, 1), new Command.CreateIndex(Index.of("all", "")), transact(puts.toArray(Put[]::new))).ride(filled);
-            for (LogEntry end : List.of(
-                    new LogEntry(1, 1),
-                    new LogEntry(1, 0, new Command.Revoke(1), transact(DeleteRange.all())),
-                    new LogEntry(1, 0, new Command.DeleteWhere(Query.all().where(Predicate.equal("", ONE)))))) {
+            new LogEntry(
+                            0,
+                            0,
+                            new Command.GrantChosen(1, 1),
+                            new Command.CreateIndex(Index.of("all", "")),
+                            transact(puts.toArray(Put[]::new)))
+                    .ride(filled);
+            for (LogEntry end :
+                    List.of(
+                            new LogEntry(1, 1),
+                            new LogEntry(1, 0, new Command.Revoke(1), transact(DeleteRange.all())),
+                            new LogEntry(
+                                    1,
+                                    0,
+                                    new Command.DeleteWhere(
+                                            Query.all().where(Predicate.equal("", ONE)))))) {
                 StoreMachine machine = Images.loaded(Images.snapshot(filled), filled.bounds());
                 end.ride(machine);
                 List<Key> ended = new ArrayList<>();
@@ -148,7 +160,8 @@ class SmallCasesTest {
     void anEntryOfAnUnknownFormatChangesNothing() {
         for (int format : List.of(Codec.OLDEST_FORMAT - 1, Codec.FORMAT + 1)) {
             StoreMachine machine = new StoreMachine();
-            var entry = new LogEntry(Driver.position(1), format, List.of(transact(Put.of("a", ONE))));
+            var entry =
+                    new LogEntry(Driver.position(1), format, List.of(transact(Put.of("a", ONE))));
             assertThrows(ConcordException.Damaged.class, () -> entry.replay(machine));
             assertEquals(0, machine.counts().revision());
         }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.raft.Hidden;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,17 @@ class NewestConfigurationTest {
         assertEquals(
                 InstallSnapshotResult.IN_PROGRESS,
                 member.install(3, entry(3, 3), entry(2, 2, "b"), true));
+    }
+
+    /// The second append finds the term in memory already.
+    @Test
+    void noEntryIsTakenInATermThatCannotBeStored() throws IOException {
+        Path current = member.division().getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Files.createDirectories(current.resolve("raft-meta.tmp/in-the-way"));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThrows(Exception.class, () -> member.append(3, entry(2, 3), entry(3, 4)));
+            assertNull(member.log().getTermIndex(4));
+        }
     }
 
     @Test
