@@ -232,7 +232,7 @@ class ResendTest {
     }
 
     /// A text proposal with a default timeout of ten seconds.
-    private static final class TextProposal implements Proposal {
+    static final class TextProposal implements Proposal {
         private final byte[] text;
         private final Duration life;
         private final CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
