@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Disturbances that cost no line leave the trail whole, and in one file.
@@ -31,7 +32,8 @@ class FalseAlarmTest {
     private Thread writer;
 
     @BeforeEach
-    void open() throws IOException {
+    @Timeout(30)
+    void open() throws IOException, InterruptedException {
         directory = parent.resolve("data/audit");
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         concord = Trails.member(directory, InstantSource.fixed(Instant.now()), Disk.REAL);
@@ -41,9 +43,11 @@ class FalseAlarmTest {
                         .findAny()
                         .orElseThrow();
         Trails.put(concord, 0, 3);
-        assertEquals(
-                3,
-                Trails.lines(concord.access().audit(), AuditQuery.ALL.operation("kv.put")).size());
+        // A read through the member would add a line of its own, while a test copies the file.
+        while (Trails.lines(new FileTrail(directory), AuditQuery.ALL.operation("kv.put")).size()
+                < 3) {
+            Thread.sleep(5);
+        }
         file = Trails.files(directory).getLast();
     }
 
