@@ -72,7 +72,7 @@ final class LogEvents implements LogListener {
 
     @Override
     public void onCheck(long index) {
-        if (!parts.mode().isReplayed(index)) { // else it was compared before this member restarted
+        if (!parts.mode().isReplayed(index)) { // hashing each replayed check would slow the start
             parts.check.at(index);
         }
     }

@@ -105,16 +105,15 @@ public final class RaftMember {
 
     /// Waits through interrupts until Ratis has built a group. If one ended that wait in its
     /// `start`, the server would count as never started.
-    private static void awaitGroup(RaftServer built, RaftGroupId group) throws IOException {
+    private static void awaitGroup(RaftServer built, RaftGroupId group) {
         try {
             built.getDivision(group);
         } catch (InterruptedIOException e) {
             Thread.interrupted();
-            try {
-                awaitGroup(built, group);
-            } finally {
-                Thread.currentThread().interrupt();
-            }
+            awaitGroup(built, group);
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            // the start fails with it too, and only then does a close end the threads
         }
     }
 
