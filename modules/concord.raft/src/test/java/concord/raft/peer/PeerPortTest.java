@@ -1,6 +1,5 @@
 package concord.raft.peer;
 
-import concord.core.file.OpenFiles;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.file.OpenFiles;
 import concord.raft.tls.SecretTls;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.Request;

@@ -1,20 +1,21 @@
 package concord.web.grpc.wire;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.CodedOutputStream;
 import concord.proto.v1.KeepAliveRequest;
 import concord.proto.v1.KeepAliveResponse;
 import concord.proto.v1.LeaseGrpc;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.testkit.Await;
 import concord.web.CallServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.AutoClose;
-import com.google.protobuf.CodedOutputStream;
-import java.util.Map;
 
 /// A duplex call whose handler does not keep up with its requests.
 @Timeout(120)
