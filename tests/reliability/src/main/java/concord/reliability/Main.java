@@ -55,14 +55,14 @@ public final class Main {
             if (plan.autopilot().isPresent()) {
                 new Life(world, plan, plan.autopilot().get(), report).run();
             } else if (plan.applications().isPresent()) {
-                if (open(world, plan, report)) {
+                if (open(world, report)) {
                     Probe probe = new Probe(world.machines());
                     Laps.run(
                             plan.scene(world, probe, report, new SplittableRandom(plan.seed())),
                             plan.applications().get(),
                             Duration.ofSeconds(plan.seconds()));
                 }
-            } else if (open(world, plan, report)) {
+            } else if (open(world, report)) {
                 if (plan.members() == 1 && plan.sabotage() == Sabotage.NONE) {
                     VisibleIsDurable.check(world, report, new SplittableRandom(plan.seed()));
                 }
@@ -104,7 +104,7 @@ public final class Main {
         new FirstMember(scene).run();
     }
 
-    private static boolean open(World world, Plan plan, Report report) {
+    private static boolean open(World world, Report report) {
         Probe probe = new Probe(world.machines());
         world.machines().forEach(Machine::start);
         for (Machine machine : world.machines()) {

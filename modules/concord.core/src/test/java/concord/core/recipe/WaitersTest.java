@@ -115,7 +115,7 @@ class WaitersTest {
 
     private long occupy(String name) {
         long lease = store.leases().grant(NEVER).id();
-        store.put(Put.of(QUEUE + name, Value.of(name)).lease(lease));
+        var _ = store.put(Put.of(QUEUE + name, Value.of(name)).lease(lease));
         return lease;
     }
 

@@ -102,6 +102,6 @@ class RouterTest {
     }
 
     private static ServerSocket silent() throws IOException {
-        return new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        return new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     }
 }
