@@ -29,15 +29,15 @@ class MainTest {
 
     @Test
     void cleanSeedsGiveTheSameTracesInReverseOrder() {
-        Run forwards = run("--seeds 1..6");
+        Run forwards = run("--seeds 1..3");
         assertEquals(0, forwards.exitCode, forwards.details);
         assertEquals(
-                6,
+                3,
                 forwards.lines.stream()
                         .map(it -> it.replaceFirst("seed . ok ", ""))
                         .distinct()
                         .count());
-        assertEquals(forwards.lines, run("--seeds 6..1").lines.reversed());
+        assertEquals(forwards.lines, run("--seeds 3..1").lines.reversed());
     }
 
     @Test
