@@ -17,7 +17,8 @@ final class PemCertificates {
     /// All certificates of the file, at least one.
     ///
     /// @param ignored is told of blocks that have no effect, such as a revocation list
-    /// @throws ConcordException.OpenFailed if there is none, or one is damaged or in another format
+    /// @throws ConcordException.OpenFailed if the file has no certificate, or one that is damaged
+    ///   or in another format
     static List<X509Certificate> read(TlsFile of, Consumer<String> ignored) {
         PemFile file = new PemFile(of);
         List<X509Certificate> certificates = new ArrayList<>();

@@ -27,6 +27,7 @@ public final class Main implements Runnable {
         ROLLOUT,
         ROLLOUT_WHILE_DOWN,
         BROKEN_IMAGE,
+        BROKEN_BUDGET,
         DRAIN,
         SCALING,
         COLD_START
@@ -99,7 +100,7 @@ public final class Main implements Runnable {
             case UPGRADE -> earlier != null;
             case ROLLOUT, ROLLOUT_WHILE_DOWN, BROKEN_IMAGE, DRAIN -> true;
             case SCALING -> !operator.isStatefulSet();
-            case COLD_START -> operator.isStatefulSet();
+            case BROKEN_BUDGET, COLD_START -> operator.isStatefulSet();
         };
     }
 
@@ -111,6 +112,7 @@ public final class Main implements Runnable {
                     case ROLLOUT -> operator::rollOut;
                     case ROLLOUT_WHILE_DOWN -> operator::rollOutWhileAPodIsDown;
                     case BROKEN_IMAGE -> operator::rollOutBrokenImageAndUndo;
+                    case BROKEN_BUDGET -> () -> operator.rollWithBrokenBudget(manifest);
                     case DRAIN -> () -> operator.whileAPodIsDown(operator::drainEachNode);
                     case SCALING -> () -> operator.scale(5, 1, Operator.REPLICAS);
                     case COLD_START -> {

@@ -16,7 +16,7 @@ final class Operator {
     /// Long enough for Kubernetes to stop a pod that it should have spared.
     private static final Duration TEMPTATION = Duration.ofSeconds(12);
 
-    private final Path root;
+    private final String roll;
     private final Nodes nodes;
 
     /// Such as `statefulset.apps/concord`.
@@ -24,7 +24,7 @@ final class Operator {
 
     /// Creates the secret as the manifest's comment says, and applies the manifest.
     Operator(Path root, Nodes nodes, Path manifest) {
-        this.root = root;
+        this.roll = root.resolve("deploy/kubernetes/roll").toString();
         this.nodes = nodes;
         String text = Tools.read(manifest);
         String secret =
@@ -65,7 +65,7 @@ final class Operator {
     private void completeRollout() {
         if (kubectl("get " + workload + " -o jsonpath={.spec.updateStrategy.type}")
                 .equals("OnDelete")) {
-            Tools.run("timeout", "5m", root.resolve("deploy/kubernetes/roll").toString());
+            Tools.run("timeout", "5m", roll);
         } else {
             kubectl("rollout status " + workload);
         }
@@ -84,6 +84,18 @@ final class Operator {
         Run.require(rollout.isAlive(), "the rollout of a broken image has succeeded");
         kubectl("rollout undo " + workload);
         Run.await("the undo", () -> !rollout.isAlive());
+    }
+
+    /// A budget that selects no pod allows every eviction, so `roll` must refuse to run.
+    void rollWithBrokenBudget(Path manifest) {
+        String selector = "{\"matchLabels\":{\"app.kubernetes.io/name\":\"other\"}}";
+        String awaitCovered = "wait pdb/concord --for=jsonpath={.status.expectedPods}=";
+        kubectl("patch pdb/concord -p {\"spec\":{\"selector\":" + selector + "}}");
+        kubectl(awaitCovered + 0);
+        String refusal = Tools.run("sh", "-c", "! timeout 5m \"$0\"", roll);
+        Run.require(refusal.contains("covers 0 pods"), "roll has said: " + refusal);
+        apply(manifest);
+        kubectl(awaitCovered + REPLICAS);
     }
 
     /// Drains each node, without a pause. The first pod's node is the last.

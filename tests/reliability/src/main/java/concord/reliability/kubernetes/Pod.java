@@ -79,6 +79,7 @@ record Pod(Metadata metadata, Spec spec) {
 
     record HttpGet(String path, String port) {}
 
+    /// The manifests of 0.4.0 have such a probe, and `--from` may name them.
     record TcpSocket(String port) {}
 
     String name() {

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 /// How all threads of a run log, wait and fail. The first failure of any thread ends the run.
 final class Run {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private Run() {}
 
@@ -18,7 +18,7 @@ final class Run {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        require(Waiting.until(condition, PATIENCE), "not within " + PATIENCE + ": " + what);
+        require(Waiting.until(condition, TIMEOUT), "not within " + TIMEOUT + ": " + what);
     }
 
     static void require(boolean holds, String otherwise) {
