@@ -62,7 +62,7 @@ interface RaftMode extends AutoCloseable {
     /// @param problem any other reason why the member cannot serve
     EngineStatus status(Optional<String> problem);
 
-    /// Gives the [Watchdog] its readings. Called periodically by its thread.
+    /// Gives the watchdog its readings. Called periodically by its thread.
     void watchProgress();
 
     /// Renumbers the batches in flight, in a session above one that the log already has.
