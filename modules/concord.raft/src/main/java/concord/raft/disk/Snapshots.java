@@ -287,7 +287,9 @@ public final class Snapshots {
                             at.getIndex(),
                             Files.size(file),
                             Duration.ofNanos(System.nanoTime() - start)));
-            onDurable.run();
+            if (!cancelled) { // otherwise the directory may no longer be this member's
+                onDurable.run();
+            }
         } catch (IOException | RuntimeException e) {
             if (cancelled) {
                 LOG.log(System.Logger.Level.DEBUG, "the snapshot was cancelled", e);

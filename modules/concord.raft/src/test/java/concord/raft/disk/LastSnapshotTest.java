@@ -5,52 +5,72 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import concord.core.spi.Event;
 import concord.core.spi.Image;
 import concord.core.spi.Machine;
+import concord.core.spi.Observer;
 import concord.core.spi.Position;
 import concord.raft.Durable;
+import concord.raft.net.StandIn;
+import concord.testkit.Await;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The snapshot that a member writes when it is closed.
 class LastSnapshotTest {
 
-    @TempDir Path directory;
+    private final AtomicInteger cleanUps = new AtomicInteger();
+    private final Path directory;
+    @AutoClose private final RaftStorage storage;
+
+    LastSnapshotTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        storage =
+                StoredMembership.storage(
+                        directory.resolve("group"), RaftStorage.StartupOption.FORMAT);
+    }
 
     /// The log has all of it, so nothing has failed.
     @Test
     void aSnapshotThatTakesTooLongIsAbandonedSilently() throws IOException {
         Queue<Event> events = new ConcurrentLinkedQueue<>();
-        Machine machine =
-                (Machine)
-                        Proxy.newProxyInstance(
-                                Machine.class.getClassLoader(),
-                                new Class<?>[] {Machine.class},
-                                (_, _, _) -> new Endless());
-        Path group = directory.resolve("group");
-        try (RaftStorage storage =
-                StoredMembership.storage(group, RaftStorage.StartupOption.FORMAT)) {
-            Snapshots snapshots =
-                    new Snapshots(
-                            machine,
-                            events::add,
-                            Long.MAX_VALUE,
-                            0,
-                            new DiskSpace(directory, 0),
-                            () -> {});
-            snapshots.init(storage);
-            snapshots.finish(TermIndex.valueOf(1, 1), 0, Duration.ofMillis(1));
-        }
+        closeWith(new Endless(), events::add);
         assertEquals(List.of(), List.copyOf(events));
-        assertEquals(List.of(), Durable.list(group.resolve("sm")));
+        assertEquals(List.of(), Durable.list(directory.resolve("group/sm")));
+    }
+
+    /// Another member may have opened the directory by then.
+    @Test
+    void aSnapshotThatOutlastsTheCloseDeletesNoOlderOne() throws IOException {
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        Snapshots snapshots = closeWith(StandIn.of(Image.class, _ -> closed.join()), _ -> {});
+        closed.complete(true);
+        Await.until("the snapshot's end", () -> !snapshots.isWriting());
+        assertEquals(1, snapshots.durableIndex());
+        assertEquals(0, cleanUps.get());
+    }
+
+    private Snapshots closeWith(Image image, Observer observer) throws IOException {
+        Snapshots snapshots =
+                new Snapshots(
+                        StandIn.of(Machine.class, _ -> image),
+                        observer,
+                        Long.MAX_VALUE,
+                        0,
+                        new DiskSpace(directory, 0),
+                        cleanUps::incrementAndGet);
+        snapshots.init(storage);
+        snapshots.finish(TermIndex.valueOf(1, 1), 0, Duration.ofMillis(1));
+        return snapshots;
     }
 
     private static final class Endless implements Image {
