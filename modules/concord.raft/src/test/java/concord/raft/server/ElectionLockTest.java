@@ -3,23 +3,27 @@ package concord.raft.server;
 import static concord.raft.server.ScriptedFollower.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import concord.testkit.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The thread of an election must not act while the member handles another's request. The tests
-/// hold the member's lock as such a request does, which only reflection allows without a race.
+/// The thread of an election must not act while the member handles another's request, or once it
+/// has closed. The tests hold the member's lock as such a request does, which only reflection
+/// allows without a race.
 @Timeout(60)
 class ElectionLockTest {
 
@@ -61,13 +65,40 @@ class ElectionLockTest {
         assertFalse(server.getInfo().isLeader());
     }
 
+    @Test
+    void aDefeatAfterTheCloseLeavesNoTimer(@TempDir Path directory) throws Exception {
+        RaftServer.Division server = closedCandidate(directory);
+        call(server, "changeToFollowerAndPersistMetadata", 1L, false, "a late refusal");
+        Await.until("the timer's end", () -> threads(server, "FollowerState").findAny().isEmpty());
+    }
+
+    /// By then the file may hold the vote of the member that has opened the directory next.
+    @Test
+    void aDefeatAfterTheCloseStoresNoTerm(@TempDir Path directory) throws Exception {
+        RaftServer.Division server = closedCandidate(directory);
+        assertThrows(
+                InvocationTargetException.class,
+                () -> call(server, "changeToFollowerAndPersistMetadata", 5L, false, "a new term"));
+        assertEquals(1, server.getRaftLog().loadMetadata().getTerm());
+    }
+
+    private static RaftServer.Division closedCandidate(Path directory) throws Exception {
+        RaftServer.Division server;
+        try (var candidate = new ScriptedFollower(directory, TimeDuration.ONE_SECOND)) {
+            candidate.append(1, null, entry(1, 0, "a", "b"));
+            server = candidate.division();
+        }
+        call(server, "setRole", RaftPeerRole.CANDIDATE, "a timeout before the close");
+        return server;
+    }
+
+    private static Stream<Thread> threads(RaftServer.Division server, String kind) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(it -> it.getName().startsWith(server.getMemberId() + "-" + kind));
+    }
+
     private static Thread awaitBlockedElection(RaftServer.Division server) {
-        Thread election =
-                Thread.getAllStackTraces().keySet().stream()
-                        .filter(it ->
-                                it.getName().startsWith(server.getMemberId() + "-LeaderElection"))
-                        .findAny()
-                        .orElseThrow();
+        Thread election = threads(server, "LeaderElection").findAny().orElseThrow();
         Await.until(
                 "its wait for the lock",
                 () ->

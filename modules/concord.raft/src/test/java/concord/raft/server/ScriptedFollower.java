@@ -40,11 +40,12 @@ import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
-/// Our build of Ratis as the member `a`, to which a test sends a leader's requests. It never times
-/// out.
+/// Our build of Ratis as the member `a`, to which a test sends a leader's requests. By default it
+/// never times out.
 public final class ScriptedFollower implements AutoCloseable {
     private final RaftGroupId group = RaftGroupId.randomId();
     private final Path directory;
+    private final TimeDuration electionTimeout;
     private RaftServer server;
 
     /// Runs on the thread that has loaded a snapshot, before Ratis learns of that.
@@ -56,15 +57,20 @@ public final class ScriptedFollower implements AutoCloseable {
     volatile boolean failsToTruncate;
 
     public ScriptedFollower(Path directory) throws IOException {
+        this(directory, TimeDuration.ONE_DAY);
+    }
+
+    ScriptedFollower(Path directory, TimeDuration electionTimeout) throws IOException {
         this.directory = directory;
+        this.electionTimeout = electionTimeout;
         this.server = start();
     }
 
     private RaftServer start() throws IOException {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.ONE_DAY);
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.ONE_DAY);
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, electionTimeout);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, electionTimeout);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServer started =
