@@ -195,7 +195,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
 
     /// Durably writes an image and its checksum file. Leaves no snapshot if it throws.
     ///
-    /// @param around wraps the output stream
+    /// @param around wraps the output stream. It is closed after the sync, and a failure then still
+    ///   discards the file.
     static MD5Hash write(Image image, Path file, UnaryOperator<OutputStream> around)
             throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + TEMPORARY);
@@ -204,9 +205,10 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             try (OutputStream out =
                     new DigestOutputStream(around.apply(Files.newOutputStream(temporary)), md5)) {
                 image.writeTo(out);
+                out.flush();
+                Sync.force(temporary);
             }
             MD5Hash sum = MD5Hash.newInstance(md5.digest());
-            Sync.force(temporary);
             MD5FileUtil.saveMD5File(file.toFile(), sum);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
             Sync.force(file.resolveSibling("."));

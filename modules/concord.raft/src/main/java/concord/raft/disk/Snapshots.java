@@ -321,9 +321,7 @@ public final class Snapshots {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            if (cancelled) {
-                throw new InterruptedIOException("the snapshot is not needed");
-            }
+            requireNeeded();
             unseen += length;
             if (unseen >= LOOK_EVERY_BYTES) {
                 unseen = 0;
@@ -337,6 +335,13 @@ public final class Snapshots {
         @Override
         public void close() throws IOException {
             target.close();
+            requireNeeded();
+        }
+
+        private void requireNeeded() throws InterruptedIOException {
+            if (cancelled) {
+                throw new InterruptedIOException("the snapshot is not needed");
+            }
         }
     }
 }

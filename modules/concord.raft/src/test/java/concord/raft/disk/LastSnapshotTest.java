@@ -1,6 +1,7 @@
 package concord.raft.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import concord.core.spi.Event;
 import concord.core.spi.Image;
@@ -43,23 +44,45 @@ class LastSnapshotTest {
     @Test
     void aSnapshotThatTakesTooLongIsAbandonedSilently() throws IOException {
         Queue<Event> events = new ConcurrentLinkedQueue<>();
-        closeWith(new Endless(), events::add);
+        close(begin(new Endless(), events::add));
         assertEquals(List.of(), List.copyOf(events));
         assertEquals(List.of(), Durable.list(directory.resolve("group/sm")));
     }
 
     /// Another member may have opened the directory by then.
     @Test
-    void aSnapshotThatOutlastsTheCloseDeletesNoOlderOne() throws IOException {
+    void aSnapshotThatIsSyncedAfterTheCloseIsDiscarded() throws IOException {
         CompletableFuture<Boolean> closed = new CompletableFuture<>();
-        Snapshots snapshots = closeWith(StandIn.of(Image.class, _ -> closed.join()), _ -> {});
+        Snapshots snapshots = begin(StandIn.of(Image.class, _ -> closed.join()), _ -> {});
+        close(snapshots);
         closed.complete(true);
         Await.until("the snapshot's end", () -> !snapshots.isWriting());
-        assertEquals(1, snapshots.durableIndex());
+        assertEquals(List.of(), Durable.list(directory.resolve("group/sm")));
+    }
+
+    @Test
+    void aSnapshotThatOutlastsTheCloseDeletesNoOlderOne() throws IOException {
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        CompletableFuture<Event> written = new CompletableFuture<>();
+        Snapshots snapshots =
+                begin(
+                        StandIn.of(Image.class, _ -> null),
+                        event -> {
+                            written.complete(event);
+                            closed.join();
+                        });
+        assertInstanceOf(Event.SnapshotWritten.class, written.join());
+        close(snapshots);
+        closed.complete(true);
+        Await.until("the snapshot's end", () -> !snapshots.isWriting());
         assertEquals(0, cleanUps.get());
     }
 
-    private Snapshots closeWith(Image image, Observer observer) throws IOException {
+    private static void close(Snapshots snapshots) {
+        snapshots.finish(null, 0, Duration.ofMillis(1));
+    }
+
+    private Snapshots begin(Image image, Observer observer) throws IOException {
         Snapshots snapshots =
                 new Snapshots(
                         StandIn.of(Machine.class, _ -> image),
@@ -69,7 +92,7 @@ class LastSnapshotTest {
                         new DiskSpace(directory, 0),
                         cleanUps::incrementAndGet);
         snapshots.init(storage);
-        snapshots.finish(TermIndex.valueOf(1, 1), 0, Duration.ofMillis(1));
+        snapshots.make(TermIndex.valueOf(1, 1));
         return snapshots;
     }
 
