@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +68,28 @@ class ElectionLockTest {
         assertFalse(server.getInfo().isLeader());
     }
 
+    /// The close has found no leader's threads to stop, just after the winner's last check.
+    @Test
+    void aVictoryDuringTheCloseLeavesNoLeader() throws Exception {
+        RaftServer.Division server = member.division();
+        @SuppressWarnings("unchecked")
+        var state = (AtomicReference<LifeCycle.State>) field(field(server, "lifeCycle"), "current");
+        Thread winner;
+        synchronized (server) {
+            call(server, "changeToCandidate", true);
+            winner = awaitBlockedElection(server);
+            state.set(LifeCycle.State.CLOSING);
+        }
+        try {
+            winner.join();
+            assertEquals(RaftPeerRole.LEADER, server.getInfo().getCurrentRole());
+            Await.until(
+                    "the leader's end", () -> threads(server, "LeaderState").findAny().isEmpty());
+        } finally {
+            state.set(LifeCycle.State.RUNNING);
+        }
+    }
+
     @Test
     void aDefeatAfterTheCloseLeavesNoTimer(@TempDir Path directory) throws Exception {
         RaftServer.Division server = closedCandidate(directory);
@@ -107,6 +132,12 @@ class ElectionLockTest {
                                         .getLockOwnerId()
                                 == Thread.currentThread().threadId());
         return election;
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
     }
 
     private static void call(Object server, String name, Object... arguments)
