@@ -1,5 +1,6 @@
 package concord.raft.server;
 
+import static concord.raft.Hidden.field;
 import static concord.raft.server.ScriptedFollower.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ class ElectionLockTest {
     void aVictoryDuringTheCloseLeavesNoLeader() throws Exception {
         RaftServer.Division server = member.division();
         @SuppressWarnings("unchecked")
-        var state = (AtomicReference<LifeCycle.State>) field(field(server, "lifeCycle"), "current");
+        var state = (AtomicReference<LifeCycle.State>) field(server, "lifeCycle", "current");
         Thread winner;
         synchronized (server) {
             call(server, "changeToCandidate", true);
@@ -132,12 +132,6 @@ class ElectionLockTest {
                                         .getLockOwnerId()
                                 == Thread.currentThread().threadId());
         return election;
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     private static void call(Object server, String name, Object... arguments)
