@@ -6,8 +6,7 @@ import concord.opentelemetry.api.trace.Span;
 import concord.opentelemetry.api.trace.SpanBuilder;
 import concord.opentelemetry.api.trace.StatusCode;
 import concord.opentelemetry.api.trace.Tracer;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.time.InstantSource;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -16,14 +15,15 @@ record StepSpans(Tracer tracer) {
 
     private static final AttributeKey<String> NODE = AttributeKey.stringKey("concord.node");
     private static final AttributeKey<Long> INDEX = AttributeKey.longKey("concord.log.index");
+    private static final EpochOffset EPOCH =
+            new EpochOffset(InstantSource.system(), System::nanoTime);
 
     void on(Event.Traced step) {
-        long now = epochNanos();
-        long clock = System.nanoTime();
+        long offset = EPOCH.nanos();
         SpanBuilder builder =
                 tracer.spanBuilder(step.step().name().toLowerCase(Locale.ROOT))
                         .setParent(Contexts.parent(step.trace()))
-                        .setStartTimestamp(now - (clock - step.startNanos()), TimeUnit.NANOSECONDS)
+                        .setStartTimestamp(offset + step.startNanos(), TimeUnit.NANOSECONDS)
                         .setAttribute(NODE, step.node());
         if (step.index() > 0) {
             builder.setAttribute(INDEX, step.index());
@@ -32,10 +32,6 @@ record StepSpans(Tracer tracer) {
         if (!step.passed()) {
             span.setStatus(StatusCode.ERROR);
         }
-        span.end(now - (clock - step.endNanos()), TimeUnit.NANOSECONDS);
-    }
-
-    private static long epochNanos() {
-        return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
+        span.end(offset + step.endNanos(), TimeUnit.NANOSECONDS);
     }
 }
