@@ -224,9 +224,18 @@ final class RaftEngine implements Engine, Seating, Surviving {
 
     @Override
     public void propose(Proposal proposal, long timeoutNanos) {
+        requireRunning();
         replica.common().requireRead(proposal.format());
         maintenance.wake();
         replica.propose(proposal, timeoutNanos);
+    }
+
+    /// The status shows a stop before the replica has halted.
+    private void requireRunning() {
+        String why = failStop.reason();
+        if (why != null) {
+            throw new ConcordException.Unavailable(why);
+        }
     }
 
     @Override
@@ -310,10 +319,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
     private ClusterMode networked() {
         closing.lock();
         try {
-            String why = failStop.reason();
-            if (why != null) {
-                throw new ConcordException.Unavailable(why);
-            }
+            requireRunning();
             if (mode.get() instanceof ClusterMode cluster) {
                 return cluster;
             }

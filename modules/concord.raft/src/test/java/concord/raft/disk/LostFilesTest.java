@@ -28,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -69,7 +68,11 @@ class LostFilesTest {
             strike(fault, member, data, copy);
 
             awaitStop(concord);
-            String why = awaitRefusal(concord);
+            String why =
+                    assertThrows(
+                                    ConcordException.Unavailable.class,
+                                    () -> concord.store().put("c", Value.of(3)))
+                            .toString();
             assertTrue(why.contains("deleted or replaced"), why);
             assertTrue(
                     concord.store().reading(Consistency.EVENTUAL).get("b").isPresent(),
@@ -156,17 +159,6 @@ class LostFilesTest {
                         .problem()
                         .filter(it -> it.contains("deleted or replaced"))
                         .isPresent());
-    }
-
-    /// The status shows a stop a moment before the writes end.
-    private static String awaitRefusal(Concord member) {
-        Executable writes =
-                () -> {
-                    for (int i = 0; i < 1000; i++) {
-                        member.store().put("a", Value.of(i));
-                    }
-                };
-        return assertThrows(ConcordException.Unavailable.class, writes).toString();
     }
 
     private static void strike(Fault fault, Durable member, Path data, Path copy)
