@@ -27,10 +27,10 @@ def parse_arguments():
     parser = argparse.ArgumentParser(prog="tests/bench/run all", description=__doc__)
     parser.add_argument("sections", nargs="*", metavar="SECTION", help=f"{', '.join(SECTIONS)}; default: all")
     parser.add_argument("--length", type=float, default=12,
-                        help="scales rounds and times: the default of 12 takes about two hours;"
+                        help="scales rounds and times: 2 takes an hour and a half, and the default is 12;"
                              " below 1 the data shrinks to a tenth")
     parser.add_argument("--short", dest="length", action="store_const", const=0.5,
-                        help="rough figures within a quarter of an hour; the same as --length 0.5")
+                        help="rough figures; the same as --length 0.5")
     parser.add_argument("--page", type=pathlib.Path,
                         help="a copy of a page to rewrite instead, which leaves the README unchanged")
     arguments = parser.parse_intermixed_args()

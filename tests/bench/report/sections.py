@@ -212,14 +212,6 @@ def cost(run):
             f"Means of {pairs} pairs of turns, after as many for warm-up. Here `±` is two standard errors.")
 
 
-@section()
-def get(run):
-    keys, warmup, seconds = run.size(1_000_000), run.each_round(2), run.each_round(2)
-    out = run("run", "get", keys=keys, rounds=run.rounds, warmup=warmup, seconds=seconds)
-    rows = comparison(out, {"get": "get, 1 thread"}, {"concord": "Concord", "map": "`ConcurrentHashMap`"})
-    return f"{rows}\n\n{count(keys)} keys. {timing(run, seconds, warmup)}"
-
-
 @section("gnuplot")
 def scale(run):
     dimensions = {"keys": {"put": "put", "get": "get"}, "clients": {"put": "blocking put"},
