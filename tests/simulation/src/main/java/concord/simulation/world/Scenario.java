@@ -23,8 +23,9 @@ final class Scenario {
     /// Longer than the slowest wait of the product: a minute for a founder that has vanished.
     private static final long RECOVERY_LIMIT = 90_000 * World.MILLI;
 
-    /// Longer than any TTL, and than the timeout of any request.
-    private static final long REST_LIMIT = 30_000 * World.MILLI;
+    /// Longer than any TTL, and than the timeout of any request. An `add` waits for 30 s once the
+    /// leader has noticed that the new member is missing.
+    private static final long REST_LIMIT = 45_000 * World.MILLI;
 
     /// A close, and the idle time of the last thread.
     private static final long EXIT_LIMIT = 200_000 * World.MILLI;
