@@ -221,11 +221,9 @@ public enum Bug {
                             "belongsTo",
                             (code, _) -> code.pop2().iconst_1());
             case SKIPPED_REVISION ->
-                    atCall(
-                            weaver,
-                            CORE + "watch/WatchDispatcher.look",
-                            "oldestRevision",
-                            (code, call) -> code.with(call).lconst_1().ladd());
+                    weaver.atEntry(
+                            CORE + "watch/Subscription.wakeForReclaimed",
+                            code -> code.lload(3).lconst_1().ladd().lstore(1));
             case WAITS_FOR_LOG ->
                     weaver.returns(
                             CORE + "log/LogQueue.add",
