@@ -9,6 +9,7 @@ import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
+import concord.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -176,7 +177,9 @@ class RangeCommandsTest {
                 "by scanning every key from u/ to u0",
                 concord.run("query", "--prefix", "u/", "--explain").ok());
         concord.run("index", "create", "by-role", "/role").ok();
-        String plan = concord.run("query", "--where", "/role = admin", "--explain").ok();
+        String[] explain = {"query", "--where", "/role = admin", "--explain"};
+        Await.until("the index is built", () -> concord.run(explain).ok().startsWith("by index"));
+        String plan = concord.run(explain).ok();
         assertTrue(plan.startsWith("by index by-role, which covers {"), plan);
 
         assertEquals("deleted 2", concord.run("query", "--where", "/age > 30", "--delete").ok());
