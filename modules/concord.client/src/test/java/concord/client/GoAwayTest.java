@@ -1,12 +1,12 @@
 package concord.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
@@ -28,32 +28,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GoAwayTest {
 
     private static final int NO_ERROR = 0;
+    private static final int CALLERS = 40;
 
     @Test
-    void aMemberAtItsConnectionLimitGetsFewConnectionsAndEveryCallerLearnsWhy() throws IOException {
+    void aMemberAtItsConnectionLimitGetsFewConnectionsAndCallersLearnWhy() throws IOException {
         try (Concord member = Concord.inMemory();
                 Served server = Served.over(member, Map.of("http.connections-max", "1"));
                 Client first = Client.connect(server.address());
                 Proxy proxy = new Proxy(server.address());
                 Client late = Client.connect(proxy.address())) {
             first.store().timeout(Await.PATIENCE).put("key", Value.of(1));
-            Store store = late.store().timeout(Duration.ofSeconds(3));
             long start = System.nanoTime();
 
-            var calls =
-                    IntStream.range(0, 40)
-                            .<CompletableFuture<?>>mapToObj(i ->
-                                    i == 0
-                                            ? store.async().put("key", Value.of(2))
-                                            : store.async().get("key"))
-                            .toList();
+            var calls = IntStream.range(0, CALLERS).mapToObj(i -> call(late, i)).toList();
 
+            int told = 0;
             for (CompletableFuture<?> call : calls) {
-                String said = assertThrows(CompletionException.class, call::join).toString();
-                assertTrue(said.contains("Unavailable"), said);
-                assertTrue(said.contains("too many connections: 1 are open"), said);
+                Throwable failure = assertThrows(CompletionException.class, call::join).getCause();
+                String said = String.valueOf(failure);
                 assertTrue(said.contains("; nothing was"), said);
+                if (!(failure instanceof ConcordException.Timeout)) {
+                    assertInstanceOf(ConcordException.Unavailable.class, failure);
+                    assertTrue(said.contains("too many connections: 1 are open"), said);
+                    told++;
+                }
             }
+            assertTrue(told > CALLERS / 2, told + " callers have learnt why");
             long seconds = 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds();
             // PolicyTest pins the rate of four a second. gRPC dials again by itself for a call that
             // is on its way while the refusal arrives, and how often that happens is a matter of
@@ -62,6 +62,13 @@ class GoAwayTest {
                     proxy.connections() <= 3 * (4 + 4 * seconds),
                     proxy.connections() + " connections");
         }
+    }
+
+    /// A call times out if its deadline falls between an attempt and the refusal of that attempt.
+    /// The timeouts differ, so that this happens to few calls.
+    private static CompletableFuture<?> call(Client client, int caller) {
+        var store = client.store().timeout(Duration.ofMillis(3_000 + 23L * caller)).async();
+        return caller == 0 ? store.put("key", Value.of(2)) : store.get("key");
     }
 
     /// The member drains a refused connection for longer than the client waits to dial again.
