@@ -65,10 +65,13 @@ class GoAwayTest {
     }
 
     /// A call times out if its deadline falls between an attempt and the refusal of that attempt.
-    /// The timeouts differ, so that this happens to few calls.
+    /// The timeouts differ, so that this happens to few calls. Half of the callers write, each from
+    /// its own thread, because the writes of one thread wait for each other.
     private static CompletableFuture<?> call(Client client, int caller) {
         var store = client.store().timeout(Duration.ofMillis(3_000 + 23L * caller)).async();
-        return caller == 0 ? store.put("key", Value.of(2)) : store.get("key");
+        return CompletableFuture.runAsync(
+                () -> (caller % 2 == 0 ? store.put("key", Value.of(2)) : store.get("key")).join(),
+                Thread::startVirtualThread);
     }
 
     /// The member drains a refused connection for longer than the client waits to dial again.
