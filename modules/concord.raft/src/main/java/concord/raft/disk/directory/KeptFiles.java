@@ -129,8 +129,8 @@ public final class KeptFiles {
     private String text() {
         return "this member has kept its earlier files in "
                 + folder
-                + ", because the leader sent a snapshot while another member ran on a copy of a"
-                + " data.dir. They may hold the only copy of acknowledged writes. Delete them once"
-                + " you have chosen a history (docs/runbook.md#concordalarm)";
+                + ", because the leader sent a snapshot after another process had run on a copy"
+                + " of a data.dir. They may hold the only copy of acknowledged writes. Delete them"
+                + " once you have chosen a history (docs/runbook.md#concordalarm)";
     }
 }
