@@ -114,7 +114,13 @@ public enum Bug {
                             weaver,
                             CLIENT + "Lanes.take",
                             "remove",
-                            (code, _) -> code.pop2().aconst_null());
+                            (code, call) -> {
+                                if (call.owner().asSymbol().equals(ConstantDescs.CD_Map)) {
+                                    code.pop2().aconst_null();
+                                } else {
+                                    code.with(call);
+                                }
+                            });
             case BLIND_JOIN ->
                     atCall(
                             weaver,
