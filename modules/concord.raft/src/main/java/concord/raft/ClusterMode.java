@@ -228,7 +228,7 @@ final class ClusterMode implements RaftMode {
     }
 
     private void noteApplied(RaftConfiguration configuration) {
-        consensus.log().configurationApplied(configuration.getLogEntryIndex());
+        consensus.log().configurationApplied(configuration);
         membership.noteApplied(configuration);
     }
 

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import concord.core.Cluster;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Role;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.core.spi.Observer;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.message.Json;
 import concord.testkit.FreePorts;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +49,7 @@ class WrongDirectoryTest {
     private final Map<String, Integer> ports =
             new HashMap<>(Map.of("n1", free.get(0), "n2", free.get(1), "n3", free.get(2)));
     private final Map<String, Concord> running = new ConcurrentHashMap<>();
+    private final Brakes brakesOfN2 = new Brakes();
 
     @AfterEach
     void stopAll() {
@@ -73,6 +77,52 @@ class WrongDirectoryTest {
         assertRefusedBeside("n1", "n3", "was removed from cluster");
         start("n2");
         assertEquals(2, get("n3"));
+    }
+
+    /// Together they would be a majority of the voters that they know.
+    @Test
+    void removedMembersAreRefusedBesideOneWhoseLastConfigurationIsUncommitted() throws IOException {
+        start("n1", "n2", "n3");
+        put("n3", 1);
+        Map<String, Path> old = new HashMap<>();
+        stop("n1", "n2");
+        List<String> replaced = List.of("n1", "n2");
+        for (String id : replaced) {
+            old.put(id, copy(id));
+        }
+        start("n1", "n2");
+        for (String id : replaced) {
+            stop(id);
+            awaitReady("n3").cluster().remove(id);
+            rebuild(id, "n3");
+            awaitVoters("n3", 3);
+        }
+        stopAllWhileN3RemovesN1();
+
+        start("n3");
+        for (var copy : old.entrySet()) {
+            Directories.putBack(copy.getValue(), data(copy.getKey()));
+            assertRefused(copy.getKey(), "was removed from cluster");
+        }
+    }
+
+    private void stopAllWhileN3RemovesN1() {
+        awaitReady("n3").cluster().transfer("n3");
+        stop("n1");
+        put("n3", 2);
+        brakesOfN2.hold(Brakes.On.SYNC);
+        try {
+            Cluster cluster = member("n3").cluster();
+            var removal =
+                    CompletableFuture.runAsync(
+                            () -> cluster.remove("n1"), Thread::startVirtualThread);
+            Durable.await(brakesOfN2::isHanging);
+            stop("n3");
+            assertThrows(CompletionException.class, removal::join);
+        } finally {
+            brakesOfN2.release();
+        }
+        stop("n2");
     }
 
     @Test
@@ -358,8 +408,9 @@ class WrongDirectoryTest {
 
     private CompletableFuture<Concord> opening(String id) {
         Settings settings = settings(id, "n1", "n2", "n3");
+        List<Observer> observers = id.equals("n2") ? List.of(brakesOfN2) : List.of();
         return CompletableFuture.supplyAsync(
-                () -> Concord.open(settings), Thread.ofPlatform()::start);
+                () -> Concord.open(settings, observers), Thread.ofPlatform()::start);
     }
 
     private void stop(String... ids) {

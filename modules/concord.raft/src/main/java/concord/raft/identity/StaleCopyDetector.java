@@ -301,10 +301,11 @@ public final class StaleCopyDetector implements IdentityChecks {
     private Optional<Claim> claimIn(Handshake other, long own) {
         Peer self = context.self();
         Optional<Claim> claim = claimIn(other.node(), other.introduction());
-        if (claim.isPresent() || other.membersAt() <= own || precedesJoin.test(other.membersAt())) {
+        long theirs = other.committed().index();
+        if (claim.isPresent() || theirs <= own || precedesJoin.test(theirs)) {
             return claim;
         }
-        return other.members().stream()
+        return other.committed().members().stream()
                 .filter(it -> it.id().equals(self.id()) && !self.matches(it.directory()))
                 .findAny()
                 .map(it ->

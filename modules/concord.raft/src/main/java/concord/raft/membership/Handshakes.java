@@ -4,6 +4,7 @@ import concord.raft.health.HealthReport;
 import concord.raft.identity.StaleCopyDetector;
 import concord.raft.life.Lifecycle;
 import concord.raft.membership.bootstrap.Participant;
+import concord.raft.message.CommittedMembers;
 import concord.raft.message.Handshake;
 import concord.raft.message.Introduction;
 import concord.raft.peer.Peer;
@@ -80,22 +81,28 @@ final class Handshakes {
         return autopilotZone.map(own::withAutopilot).orElse(own);
     }
 
-    /// The index of the configuration is reported only if it is committed, since the recipient may
-    /// conclude from it that it was removed.
     private Handshake asMember() {
-        Optional<RaftConfiguration> now = context.configuration().newest();
-        List<Peer> members =
-                now.map(Membership::everyone).orElse(List.of()).stream()
-                        .flatMap(peer -> Peer.of(peer).stream())
-                        .toList();
+        Optional<RaftConfiguration> newest = context.configuration().newest();
+        Optional<RaftConfiguration> confirmed =
+                newest.filter(it -> it.getLogEntryIndex() <= log.committed());
+        Optional<RaftConfiguration> committed = confirmed.or(log::appliedConfiguration);
         return new Handshake(
                 context.self().id(),
                 context.name(),
                 context.id(),
                 "",
-                members,
-                now.map(RaftConfiguration::getLogEntryIndex)
-                        .filter(index -> index <= log.committed())
-                        .orElse(Handshake.NOWHERE));
+                members(newest),
+                index(confirmed),
+                new CommittedMembers(members(committed), index(committed)));
+    }
+
+    private static List<Peer> members(Optional<RaftConfiguration> configuration) {
+        return configuration.map(Membership::everyone).orElse(List.of()).stream()
+                .flatMap(peer -> Peer.of(peer).stream())
+                .toList();
+    }
+
+    private static long index(Optional<RaftConfiguration> configuration) {
+        return configuration.map(RaftConfiguration::getLogEntryIndex).orElse(Handshake.NOWHERE);
     }
 }

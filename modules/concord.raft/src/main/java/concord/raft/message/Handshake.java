@@ -23,7 +23,9 @@ import java.util.concurrent.CompletableFuture;
 /// @param agreed the id of the cluster that it has agreed to form, or empty
 /// @param members the members of its cluster, as far as it knows
 /// @param membersAt the log index of that configuration, or [#NOWHERE] until it is known to be
-///   committed: a member that it omits may still be needed to commit it
+///   committed
+/// @param committed that configuration, or the last applied one while it is not known to be
+///   committed. Without a leader, that may last.
 /// @param capabilities its capabilities
 /// @param version its Concord version
 /// @param time its wall-clock time
@@ -39,6 +41,7 @@ public record Handshake(
         String agreed,
         List<Peer> members,
         long membersAt,
+        CommittedMembers committed,
         Capabilities capabilities,
         Optional<String> version,
         Optional<Instant> time,
@@ -71,6 +74,26 @@ public record Handshake(
                 agreed,
                 members,
                 membersAt,
+                new CommittedMembers(members, membersAt));
+    }
+
+    /// The same for a member whose newest configuration may not be committed.
+    public Handshake(
+            String node,
+            String name,
+            String cluster,
+            String agreed,
+            List<Peer> members,
+            long membersAt,
+            CommittedMembers committed) {
+        this(
+                node,
+                name,
+                cluster,
+                agreed,
+                members,
+                membersAt,
+                committed,
                 Capabilities.UNREPORTED,
                 Optional.of(Concord.version()),
                 Optional.of(Instant.ofEpochMilli(System.currentTimeMillis())),
@@ -84,8 +107,8 @@ public record Handshake(
     /// A copy with what the running process adds.
     public Handshake with(Capabilities told, HealthReport fit, String noLeader, Introduction own) {
         return new Handshake(
-                node, name, cluster, agreed, members, membersAt, told, version, time, autopilot,
-                zone, noLeader, fit, own);
+                node, name, cluster, agreed, members, membersAt, committed, told, version, time,
+                autopilot, zone, noLeader, fit, own);
     }
 
     /// The copy that a member with `cluster.autopilot` sends.
@@ -97,6 +120,7 @@ public record Handshake(
                 agreed,
                 members,
                 membersAt,
+                committed,
                 capabilities,
                 version,
                 time,
@@ -171,6 +195,9 @@ public record Handshake(
             object.put("zone", zone);
         }
         Json.members(object, members);
+        if (committed.index() != membersAt) {
+            committed.writeTo(object.putObject("committed"));
+        }
         return Json.bytes(object);
     }
 
@@ -190,6 +217,7 @@ public record Handshake(
                 object.path("agreed").asText(),
                 Json.members(object),
                 object.path("membersAt").asLong(NOWHERE),
+                CommittedMembers.read(object.has("committed") ? object.get("committed") : object),
                 Capabilities.read(object),
                 Optional.ofNullable(object.path("version").textValue()),
                 Optional.ofNullable(object.get("timeMillis"))

@@ -282,9 +282,8 @@ public final class ClusterConsensus implements Consensus {
 
     @Override
     public void membersChanged(RaftConfiguration configuration) {
-        long index = configuration.getLogEntryIndex();
-        log.configurationApplied(index);
-        membership.get().applied(configuration, !isReplayed(index));
+        log.configurationApplied(configuration);
+        membership.get().applied(configuration, !isReplayed(configuration.getLogEntryIndex()));
         if (raft.newest().isPresent()) {
             context.forgetDeparted(configuration);
         }

@@ -6,8 +6,9 @@ import concord.raft.disk.log.LogProgress;
 import concord.raft.replication.apply.LogMachine;
 import concord.raft.replication.server.RaftMember;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.apache.ratis.server.RaftConfiguration;
 
 /// How far a cluster member's log is synced and committed, which Ratis forgets at a restart.
 public final class ClusterLog {
@@ -15,7 +16,7 @@ public final class ClusterLog {
     private final LogMachine machine;
     private final RaftMember raft;
     private final LongSupplier everCommitted;
-    private final AtomicLong appliedConfiguration = new AtomicLong(-1);
+    private volatile Optional<RaftConfiguration> applied = Optional.empty();
     private volatile LogEnd endAtStart = LogEnd.NONE;
 
     /// @param everCommitted see [IdentityChecks#committedIndex]
@@ -30,9 +31,21 @@ public final class ClusterLog {
         endAtStart = end;
     }
 
-    /// Records the index of a configuration that was applied, now or before this start.
-    public void configurationApplied(long index) {
-        appliedConfiguration.accumulateAndGet(index, Math::max);
+    /// Records a configuration that was applied, now or before this start. A replay of an earlier
+    /// one changes nothing.
+    public synchronized void configurationApplied(RaftConfiguration configuration) {
+        if (configuration.getLogEntryIndex() > appliedConfigurationIndex()) {
+            applied = Optional.of(configuration);
+        }
+    }
+
+    private long appliedConfigurationIndex() {
+        return applied.map(RaftConfiguration::getLogEntryIndex).orElse(-1L);
+    }
+
+    /// The last configuration that was applied, now or before this start.
+    public Optional<RaftConfiguration> appliedConfiguration() {
+        return applied;
     }
 
     /// The last synced index and the current term. The index is read first, because entries are
@@ -47,7 +60,7 @@ public final class ClusterLog {
     public long committed() {
         return Math.max(
                 raft.committedIndex(),
-                Math.max(everCommitted.getAsLong(), appliedConfiguration.get()));
+                Math.max(everCommitted.getAsLong(), appliedConfigurationIndex()));
     }
 
     /// The number of entries that are not known to be committed.
@@ -57,6 +70,6 @@ public final class ClusterLog {
 
     /// The term, vote and indexes that the files hold.
     DurableState promises() throws IOException {
-        return machine.progress().orElseThrow().promises(appliedConfiguration.get());
+        return machine.progress().orElseThrow().promises(appliedConfigurationIndex());
     }
 }

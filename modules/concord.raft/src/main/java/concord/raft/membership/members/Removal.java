@@ -1,6 +1,7 @@
 package concord.raft.membership.members;
 
 import concord.raft.disk.RepairAdvice;
+import concord.raft.message.CommittedMembers;
 import concord.raft.message.Handshake;
 import concord.raft.peer.Endpoint;
 import concord.raft.peer.Peer;
@@ -65,12 +66,13 @@ public final class Removal {
     ///
     /// @param own the newest local configuration
     boolean isToldBy(Handshake other, String cluster, RaftConfiguration own) {
+        CommittedMembers theirs = other.committed();
         return wasIn
                 && other.cluster().equals(cluster)
-                && other.membersAt() != Handshake.NOWHERE
-                && other.membersAt() >= own.getLogEntryIndex()
-                && !other.members().isEmpty()
-                && isNone(other.members().stream().map(Peer::id));
+                && theirs.index() != Handshake.NOWHERE
+                && theirs.index() >= own.getLogEntryIndex()
+                && !theirs.members().isEmpty()
+                && isNone(theirs.members().stream().map(Peer::id));
     }
 
     /// The failure that a removed member reports.

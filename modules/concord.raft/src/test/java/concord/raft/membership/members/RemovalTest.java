@@ -62,6 +62,24 @@ class RemovalTest {
         assertTrue(removal.isToldBy(introduction(20, "n1", "n2"), CLUSTER, own));
     }
 
+    @Test
+    void aMemberInTheMiddleOfAChangeIsBelievedForWhatIsCommitted() {
+        RaftConfiguration own = configuration(10, "n1", "n2", "n3");
+        removal.applied(own);
+        Handshake with = introduction(20, "n1", "n2", "n3");
+        Handshake without = introduction(20, "n1", "n2");
+        assertTrue(removal.isToldBy(changing(without, with.members()), CLUSTER, own));
+        assertFalse(removal.isToldBy(changing(with, without.members()), CLUSTER, own));
+    }
+
+    /// The handshake as it arrives once its sender has appended another configuration.
+    private static Handshake changing(Handshake before, List<Peer> next) {
+        var sent =
+                new Handshake(
+                        "n1", "concord", CLUSTER, "", next, Handshake.NOWHERE, before.committed());
+        return Handshake.read(sent.encoded());
+    }
+
     /// It was down, or cut off, when this member was added.
     @Test
     void aMemberThatIsBehindIsNotBelieved() {
