@@ -26,12 +26,12 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ public final class WindowsProvider extends FileSystemProvider {
 
     private final FileSystemProvider real;
     private final WindowsFileSystem system;
-    private final Map<Path, List<AclEntry>> acls = new ConcurrentHashMap<>();
+    private final Map<Path, List<AclEntry>> acls = new HashMap<>();
 
     /// Called by the JVM.
     public WindowsProvider(FileSystemProvider real) {
@@ -101,8 +101,12 @@ public final class WindowsProvider extends FileSystemProvider {
         Scanner.disturb("rename", unwrap(from));
         WindowsRules.remove(unwrap(from));
         WindowsRules.remove(unwrap(to));
-        real.move(unwrap(from), unwrap(to), options);
-        Optional.ofNullable(acls.remove(unwrap(from))).ifPresent(acl -> acls.put(unwrap(to), acl));
+        // On Windows the list is part of the file, so nobody sees the new name without it.
+        synchronized (acls) {
+            real.move(unwrap(from), unwrap(to), options);
+            Optional.ofNullable(acls.remove(unwrap(from)))
+                    .ifPresent(acl -> acls.put(unwrap(to), acl));
+        }
     }
 
     @Override
@@ -163,12 +167,16 @@ public final class WindowsProvider extends FileSystemProvider {
 
         @Override
         public List<AclEntry> getAcl() {
-            return acls.getOrDefault(file, List.of());
+            synchronized (acls) {
+                return acls.getOrDefault(file, List.of());
+            }
         }
 
         @Override
         public void setAcl(List<AclEntry> acl) {
-            acls.put(file, acl);
+            synchronized (acls) {
+                acls.put(file, acl);
+            }
         }
 
         @Override
