@@ -10,7 +10,8 @@ import java.util.TreeSet;
 /// Every method can be called on any member; the leader carries out changes, one at a time. A
 /// change waits up to five seconds for its turn, and then fails with `CONDITION_FAILED` and has no
 /// effect. A change may outlast the usual operation timeout, because a new member has to catch up
-/// first.
+/// first, and a majority has to write the change to disk. The call blocks for up to 30 minutes, or
+/// 10 in a remote client. If it then fails, the change may still take effect: check [#members].
 public interface Cluster {
 
     /// The maximum number of members that vote.
