@@ -159,7 +159,7 @@ class RemoteBackupsTest {
     void aClientThatBreaksOffLeavesNothingBehind() {
         fill(20);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        backups.create(out);
+        member.backups().create(out);
         long revision = member.status().revision();
         InputStream broken =
                 new SequenceInputStream(
@@ -167,12 +167,13 @@ class RemoteBackupsTest {
                         new InputStream() {
                             @Override
                             public int read() throws IOException {
+                                Await.until("the server spools the upload", () -> !isEmpty());
                                 throw new IOException("no more");
                             }
 
                             @Override
                             public int read(byte[] to, int at, int length) throws IOException {
-                                throw new IOException("no more");
+                                return read();
                             }
                         });
         assertThrows(ConcordException.Unavailable.class, () -> backups.restore(broken));
