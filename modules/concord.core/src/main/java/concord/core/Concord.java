@@ -42,8 +42,8 @@ import java.util.function.Supplier;
 /// - By default the member is standalone, and needs no network and no other process. **Standalone
 ///   members share nothing, so each of them gets every lock.** [ClusterSettings] joins them in a
 ///   cluster.
-/// - A durable member needs the artifact `concord-raft`. If `concord-telemetry` is present too, it
-///   serves metrics on 127.0.0.1:9568, unless `metrics.enabled` is false.
+/// - A durable member needs the artifact `dev.concord:concord-raft`. If `concord-telemetry` is
+///   present too, it serves metrics on 127.0.0.1:9568, unless `metrics.enabled` is false.
 /// - Opening a new cluster blocks until the other members have started; see [#open(Settings)].
 /// - Close locks, candidacies and other recipes before the member.
 ///

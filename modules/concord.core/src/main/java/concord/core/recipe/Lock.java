@@ -43,12 +43,15 @@ import java.util.Optional;
 /// }
 /// ```
 ///
+/// The first put creates the key, because a condition on a field fails if the key or the field is
+/// absent. Every value of that key must therefore carry a fencing token.
+///
 /// The resource refuses a former holder only once a newer one has written. So a holder that reads
 /// and then writes must store its fencing token before it reads.
 ///
-/// Each holder's fencing token is greater than those of all earlier holders. Fencing tokens can go
-/// back when the store loses its data, as one in memory does at a restart: see "When tokens can go
-/// back" on the page "Locks and other recipes" of the manual.
+/// Each holder's fencing token is greater than those of all earlier holders, and gaps are normal.
+/// Fencing tokens can go back when the store loses its data, as one in memory does at a restart:
+/// see "When tokens can go back" on the page "Locks and other recipes" of the manual.
 public final class Lock implements ReleasedLock {
 
     private final Store store;
