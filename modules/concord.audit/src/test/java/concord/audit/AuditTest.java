@@ -280,7 +280,7 @@ class AuditTest {
             concord.store().async().get("k").join();
             concord.store().stream(Range.all()).close();
             assertEquals(2, asked(concord, "kv.get").size());
-            assertEquals("leader", member(asked(concord, "kv.get").getFirst(), "consistency"));
+            assertEquals("strong", member(asked(concord, "kv.get").getFirst(), "consistency"));
             assertEquals(1, asked(concord, "kv.stream").size());
         }
         try (Concord concord = member(directory.resolve("other"))) {

@@ -16,6 +16,9 @@ import concord.proto.v1.WatchRequest;
 
 /// Makes a read strong, unless its caller has asked for an eventual one. That lets a client read
 /// its own writes after it has moved to another connection.
+///
+/// Fallback for 0.7.0: its servers read at the level `leader` by default. This class goes together
+/// with [concord.client.policy.Attempt#mayLackOwnWrites].
 final class StrongReads {
 
     private StrongReads() {}

@@ -23,8 +23,8 @@ class OwnWritesTest extends OperationHook {
 
     @Test
     void readsAreStrongAfterAMoveIfTheClientHasWritten() throws Exception {
-        try (Concord concord =
-                        Concord.inMemory(Settings.defaults(), List.of(this), Surroundings.REAL);
+        Settings settings = Settings.builder().set(Settings.READ_CONSISTENCY, LEADER).build();
+        try (Concord concord = Concord.inMemory(settings, List.of(this), Surroundings.REAL);
                 Served server = Served.over(concord);
                 Proxy proxy = new Proxy(server.address());
                 Client writer = Client.connect(proxy.address());

@@ -7,9 +7,10 @@ public enum Consistency {
     /// Reads this member's local state without waiting. The result may be stale.
     EVENTUAL,
     /// Reflects at least the leader's commit index at the start of the read. The leader does not
-    /// confirm its leadership with a quorum.
+    /// confirm its leadership with a quorum, so the result may be stale if it has just been
+    /// replaced.
     LEADER,
-    /// Linearizable: a quorum confirms the leader after the read began.
+    /// Linearizable: a quorum confirms the leader after the read began. This is the default.
     STRONG;
 
     /// Returns the level with the given lower-case name.

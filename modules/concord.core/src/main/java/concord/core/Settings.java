@@ -68,7 +68,7 @@ public final class Settings {
     public static final Setting<Consistency> READ_CONSISTENCY =
             Setting.choice(
                     "read.consistency",
-                    Consistency.LEADER,
+                    Consistency.STRONG,
                     "The default consistency level of reads.");
 
     /// `limits.value-max-bytes`: the maximum size of a value.

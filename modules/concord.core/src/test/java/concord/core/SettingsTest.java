@@ -22,7 +22,7 @@ class SettingsTest {
         }
         assertEquals("n1", settings.get(Settings.NODE_ID));
         assertEquals(Path.of("data"), settings.get(Settings.DATA_DIR));
-        assertEquals(Consistency.LEADER, settings.get(Settings.READ_CONSISTENCY));
+        assertEquals(Consistency.STRONG, settings.get(Settings.READ_CONSISTENCY));
         assertEquals(16L << 20, settings.get(Settings.VALUE_MAX_BYTES));
         assertEquals(Duration.ofSeconds(5), settings.get(Settings.OPERATION_TIMEOUT));
     }
@@ -99,11 +99,11 @@ class SettingsTest {
                 Settings.parse(
                         Map.of(
                                 "node.id", "n2",
-                                "read.consistency", "strong",
+                                "read.consistency", "leader",
                                 "limits.value-max-bytes", "1MiB",
                                 "limits.operation-timeout", "250ms"));
         assertEquals("n2", settings.get(Settings.NODE_ID));
-        assertEquals(Consistency.STRONG, settings.get(Settings.READ_CONSISTENCY));
+        assertEquals(Consistency.LEADER, settings.get(Settings.READ_CONSISTENCY));
         assertEquals(1L << 20, settings.get(Settings.VALUE_MAX_BYTES));
         assertEquals(Duration.ofMillis(250), settings.get(Settings.OPERATION_TIMEOUT));
         assertEquals(Settings.WhenFull.WAIT, settings.get(Settings.WHEN_FULL));
@@ -116,7 +116,7 @@ class SettingsTest {
                         "node.id", "-bad",
                         "node.idd", "n1",
                         "limits.value-max-bytes", "17 potatoes",
-                        "read.consistency", "strong");
+                        "read.consistency", "leader");
         var refused =
                 assertThrows(ConcordException.InvalidRequest.class, () -> Settings.parse(texts));
         List<String> lines = String.valueOf(refused.getMessage()).lines().toList();
@@ -144,11 +144,11 @@ class SettingsTest {
         Settings first = builder.build();
         Settings second = builder.set(Settings.NODE_ID, "n3").build();
         Settings third =
-                second.toBuilder().set(Settings.READ_CONSISTENCY, Consistency.STRONG).build();
+                second.toBuilder().set(Settings.READ_CONSISTENCY, Consistency.LEADER).build();
         assertEquals("n2", first.get(Settings.NODE_ID));
         assertEquals("n3", second.get(Settings.NODE_ID));
-        assertEquals(Consistency.LEADER, second.get(Settings.READ_CONSISTENCY));
+        assertEquals(Consistency.STRONG, second.get(Settings.READ_CONSISTENCY));
         assertEquals("n3", third.get(Settings.NODE_ID));
-        assertEquals(Consistency.STRONG, third.get(Settings.READ_CONSISTENCY));
+        assertEquals(Consistency.LEADER, third.get(Settings.READ_CONSISTENCY));
     }
 }

@@ -268,17 +268,17 @@ class LocalStoreTest {
     @Test
     void aReadAsksForItsLevel() {
         store.get("key");
-        assertEquals(Consistency.LEADER, engine.level);
+        assertEquals(Consistency.STRONG, engine.level);
         for (Consistency level : Consistency.values()) {
             store.reading(level).get("key");
             assertEquals(level, engine.level);
             store.reading(level).timeout(SHORT).async().get("key").join();
             assertEquals(level, engine.level);
         }
-        Settings strong =
-                Settings.builder().set(Settings.READ_CONSISTENCY, Consistency.STRONG).build();
-        store(strong).get("key");
-        assertEquals(Consistency.STRONG, engine.level);
+        Settings weaker =
+                Settings.builder().set(Settings.READ_CONSISTENCY, Consistency.LEADER).build();
+        store(weaker).get("key");
+        assertEquals(Consistency.LEADER, engine.level);
     }
 
     @Test

@@ -131,8 +131,7 @@ final class OperationMetrics implements OperationObserver {
         }
         series[index(kind) + index(level)].begun.increment();
         return ThreadLocalRandom.current().nextInt(SAMPLED) == 0
-                || arrival.entrance() != Arrival.Entrance.EMBEDDED
-                || level == Consistency.STRONG;
+                || arrival.entrance() != Arrival.Entrance.EMBEDDED;
     }
 
     @Override

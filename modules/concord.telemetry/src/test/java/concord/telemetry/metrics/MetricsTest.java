@@ -148,20 +148,10 @@ class MetricsTest {
                 });
             }
         }
-        String labels = operation("kv.get", "leader", "ok");
+        String labels = operation("kv.get", "strong", "ok");
         assertEquals(threads * each, value("concord_operations_total" + labels));
         double timed = value("concord_operation_duration_seconds_count" + labels);
         assertTrue(timed > 25 && timed < 400, () -> timed + " were timed, not about 100");
-    }
-
-    @Test
-    void readsThatAskAMajorityAreTimedEach() throws Exception {
-        for (int i = 0; i < 100; i++) {
-            concord.store().reading(Consistency.STRONG).get("absent");
-        }
-        String labels = operation("kv.get", "strong", "ok");
-        assertEquals(100, value("concord_operations_total" + labels));
-        assertEquals(100, value("concord_operation_duration_seconds_count" + labels));
     }
 
     @Test
@@ -190,10 +180,10 @@ class MetricsTest {
                 1,
                 value(
                         "concord_operations_total"
-                                + operation("kv.get", "leader", "invalid_request")));
-        var read = concord.store().reading(Consistency.STRONG);
+                                + operation("kv.get", "strong", "invalid_request")));
+        var read = concord.store().reading(Consistency.LEADER);
         read.get("k");
-        assertEquals(1, value("concord_operations_total" + operation("kv.get", "strong", "ok")));
+        assertEquals(1, value("concord_operations_total" + operation("kv.get", "leader", "ok")));
     }
 
     @Test

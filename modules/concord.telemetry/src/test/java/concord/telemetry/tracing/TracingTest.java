@@ -187,7 +187,7 @@ class TracingTest {
         CLIENT.during(() -> store.get("k"));
         assertEquals("kv.get", spans.only().getName());
         assertEquals(TRACE_ID, spans.only().getTraceId());
-        assertEquals("leader", text(spans.only(), "concord.consistency"));
+        assertEquals("strong", text(spans.only(), "concord.consistency"));
     }
 
     @Test

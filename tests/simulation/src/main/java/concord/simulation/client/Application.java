@@ -90,18 +90,19 @@ public final class Application {
     /// Makes a strong read and a write now.
     public void prompt() {
         if (threads.goesOn()) {
-            threads.once(() -> store.reading(Consistency.STRONG).get(Names.key(dice)));
+            threads.once(() -> store.get(Names.key(dice)));
             threads.once(() -> new Writes(this).run(dice.oneOf(PROMPTED)));
         }
     }
 
     /// Makes a read at any level. Its answer, or its refusal, must be that of the model in a state
-    /// that this member has had meanwhile.
+    /// that this member has had meanwhile. A strong read names no level, since the default must be
+    /// linearizable.
     <T> T read(Object what, Function<Store, T> real, Function<State, T> model) {
         Consistency level = dice.oneOf(List.of(Consistency.values()));
         long first = level == Consistency.STRONG ? era.replay.index() : index();
         try {
-            T answer = real.apply(store.reading(level));
+            T answer = real.apply(level == Consistency.STRONG ? store : store.reading(level));
             require(level + " read of " + what, first, answer, it -> answer(() -> model.apply(it)));
             return answer;
         } catch (ConcordException.Compacted

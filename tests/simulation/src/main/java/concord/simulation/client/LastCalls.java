@@ -2,7 +2,6 @@ package concord.simulation.client;
 
 import concord.core.Change;
 import concord.core.ConcordException;
-import concord.core.Consistency;
 import concord.core.Lifetime;
 import concord.core.Store;
 import concord.core.Value;
@@ -32,7 +31,7 @@ public record LastCalls(Application app) {
         if (!app.threads.running().isEmpty()) {
             return "has threads that do not end: " + app.threads.running();
         }
-        Store store = app.member.store().reading(Consistency.STRONG);
+        Store store = app.member.store();
         String key = "last/" + app.workload.newName();
         store.put(key, false);
         HistoryClient client = app.era.clients.newClient(store);

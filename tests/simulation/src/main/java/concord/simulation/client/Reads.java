@@ -1,7 +1,6 @@
 package concord.simulation.client;
 
 import concord.core.ConcordException;
-import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Page;
@@ -51,7 +50,7 @@ final class Reads {
     Reads(Application app) {
         this.app = app;
         this.dice = app.dice;
-        this.registers = app.era.clients.newClient(app.store.reading(Consistency.STRONG));
+        this.registers = app.era.clients.newClient(app.store);
     }
 
     static String register(Application app) {
@@ -182,7 +181,7 @@ final class Reads {
                 it -> it.allows(token.token().id(), Permission.READ, key);
         long first = app.era.replay.index();
         Store store = app.member.as(token.secret()).store().timeout(Application.TIMEOUT);
-        store.reading(Consistency.STRONG).get(key);
+        store.get(key);
         app.require("a read with " + token, first, true, mayRead);
         try (Watcher watcher = store.watch(Watch.range(Range.prefix(key.bytes())))) {
             Application.sleep(app.threads.patience(dice.below(2_000)).toMillis());

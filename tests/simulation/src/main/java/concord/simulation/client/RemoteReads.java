@@ -1,7 +1,6 @@
 package concord.simulation.client;
 
 import concord.core.Change;
-import concord.core.Consistency;
 import concord.core.Page;
 import concord.core.Range;
 import concord.core.Store;
@@ -22,7 +21,7 @@ final class RemoteReads {
     RemoteReads(RemoteApplication app) {
         this.app = app;
         this.dice = app.dice;
-        this.store = app.client.store().reading(Consistency.STRONG);
+        this.store = app.client.store();
     }
 
     void read() {

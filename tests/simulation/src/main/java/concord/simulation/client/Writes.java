@@ -2,7 +2,6 @@ package concord.simulation.client;
 
 import concord.core.Comparison;
 import concord.core.Condition;
-import concord.core.Consistency;
 import concord.core.Delete;
 import concord.core.DeleteRange;
 import concord.core.Get;
@@ -65,7 +64,7 @@ final class Writes {
         this.dice = app.dice;
         this.workload = app.workload;
         this.store = app.store;
-        this.registers = app.era.clients.newClient(store.reading(Consistency.STRONG));
+        this.registers = app.era.clients.newClient(store);
     }
 
     static Predicate predicate(Dice dice) {

@@ -2,7 +2,6 @@ package concord.simulation.world;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.core.Consistency;
 import concord.core.Store;
 import concord.simulation.RareState;
 import concord.simulation.client.LastCalls;
@@ -220,7 +219,7 @@ final class Scenario {
     }
 
     private void serve(Instance instance, Concord member) {
-        Store store = member.store().reading(Consistency.STRONG);
+        Store store = member.store();
         LastCalls calls = new LastCalls(Objects.requireNonNull(instance.application));
         while (instance.member().isPresent()) {
             try {
