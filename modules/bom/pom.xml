@@ -180,6 +180,11 @@
       </dependency>
       <dependency>
         <groupId>dev.concord</groupId>
+        <artifactId>thirdparty-jackson</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.concord</groupId>
         <artifactId>thirdparty-simpleclient</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>dev.concord</groupId>
+      <artifactId>thirdparty-jackson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.concord</groupId>
       <artifactId>thirdparty-re2j</artifactId>
     </dependency>
     <dependency>

@@ -12,9 +12,10 @@ import org.jspecify.annotations.NullMarked;
 @SuppressWarnings("module") // the targets of qualified exports are compiled later
 module concord.core {
     requires transitive com.fasterxml.jackson.databind; // Value.json() hands out its tree model
-    requires com.fasterxml.jackson.core; // values are checked and minified by its streaming parser
+    requires com.fasterxml.jackson.core; // objects are converted through its streams
     requires com.fasterxml.jackson.datatype.jdk8; // Optional in objects that are stored
     requires com.fasterxml.jackson.datatype.jsr310; // Instant, Duration and their like
+    requires concord.jackson; // reads and writes JSON alike on all members, whatever they embed
     requires concord.re2j; // patterns from clients, matched in linear time
     requires static transitive org.jspecify; // null contracts, checked at compile time only
 

@@ -1,6 +1,7 @@
 package concord.core;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import concord.core.value.Utf8;
 import java.io.IOException;
 import java.lang.reflect.Type;
 
@@ -24,7 +25,8 @@ public interface ObjectCodec {
         return new ObjectCodec() {
             @Override
             public byte[] write(Object object) throws IOException {
-                return mapper.writeValueAsBytes(object);
+                // As text, because some versions of Jackson alter characters that they encode.
+                return Utf8.of("the object", mapper.writeValueAsString(object));
             }
 
             @Override

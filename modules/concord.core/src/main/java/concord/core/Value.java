@@ -1,6 +1,7 @@
 package concord.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.value.Binding;
 import concord.core.value.Json;
 import concord.core.value.StoredValue;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ public sealed interface Value permits StoredValue {
 
     /// Returns the value for a JSON tree.
     static Value json(JsonNode tree) {
-        return StoredValue.json(Json.write(tree));
+        return StoredValue.json(Binding.write(tree));
     }
 
     /// Converts an object to a value. A `Value` is returned unchanged and a `byte[]` becomes a raw
@@ -61,7 +62,12 @@ public sealed interface Value permits StoredValue {
         if (object instanceof Value value) {
             return value;
         }
-        return object instanceof byte[] bytes ? raw(bytes) : StoredValue.json(Json.write(object));
+        if (object instanceof String text) {
+            return StoredValue.json(Json.quote(text));
+        }
+        return object instanceof byte[] bytes
+                ? raw(bytes)
+                : StoredValue.json(Binding.write(object));
     }
 
     /// Returns a raw value with a copy of the given bytes.

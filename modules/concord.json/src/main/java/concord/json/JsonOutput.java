@@ -3,7 +3,7 @@ package concord.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.json.UTF8JsonGenerator;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,6 @@ public final class JsonOutput {
     private static final JsonFactory FACTORY =
             JsonFactory.builder()
                     .recyclerPool(JsonRecyclerPools.newConcurrentDequePool())
-                    .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
                     .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
                     .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
                     .build();
@@ -91,7 +90,20 @@ public final class JsonOutput {
 
     /// Writes a string.
     public void text(String name, String value) {
-        write(() -> generator.writeStringField(name, value));
+        write(() -> {
+            generator.writeFieldName(name);
+            string(value);
+        });
+    }
+
+    /// Encodes the text itself, because some versions of Jackson alter characters that they encode.
+    private void string(String text) throws IOException {
+        if (generator instanceof UTF8JsonGenerator) {
+            byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+            generator.writeUTF8String(utf8, 0, utf8.length);
+        } else {
+            generator.writeString(text);
+        }
     }
 
     /// Writes a string, or `null` if it is absent.
@@ -143,7 +155,7 @@ public final class JsonOutput {
         write(() -> {
             generator.writeArrayFieldStart(name);
             for (String text : texts) {
-                generator.writeString(text);
+                string(text);
             }
             generator.writeEndArray();
         });
@@ -163,7 +175,7 @@ public final class JsonOutput {
             for (T item : items) {
                 Optional<String> found = text.apply(item);
                 if (found.isPresent()) {
-                    generator.writeString(found.get());
+                    string(found.get());
                 } else {
                     generator.writeStartObject();
                     fields.accept(this, item);

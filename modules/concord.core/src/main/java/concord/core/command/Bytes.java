@@ -8,6 +8,7 @@ import concord.core.Key;
 import concord.core.Predicate;
 import concord.core.Value;
 import concord.core.query.PredicateJson;
+import concord.core.value.PlainJson;
 import concord.core.value.StoredKey;
 import concord.core.value.StoredValue;
 import concord.core.value.Utf8;
@@ -189,7 +190,7 @@ final class Bytes {
     /// Reads a predicate in exactly the form that is written.
     private static Predicate readPredicate(ByteBuffer source) {
         String json = readText(source);
-        Predicate predicate = PredicateJson.read(Value.json(json).json(), "where");
+        Predicate predicate = PredicateJson.read(PlainJson.read(Value.json(json)), "where");
         if (!predicate.toJson().equals(json)) {
             throw new ConcordException.Damaged("a predicate is not in canonical form");
         }

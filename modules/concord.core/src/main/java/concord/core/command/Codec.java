@@ -8,6 +8,7 @@ import concord.core.Value;
 import concord.core.query.QueryJson;
 import concord.core.request.Attribute;
 import concord.core.request.Ticket;
+import concord.core.value.PlainJson;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
@@ -217,7 +218,7 @@ public final class Codec {
     /// Reads a query in exactly the form that is written.
     private static Query readQuery(ByteBuffer source) {
         String json = Bytes.readText(source);
-        Query query = QueryJson.read(Value.json(json).json());
+        Query query = QueryJson.read(PlainJson.read(Value.json(json)));
         if (!query.toJson().equals(json)) {
             throw new ConcordException.Damaged("a query is not in canonical form");
         }

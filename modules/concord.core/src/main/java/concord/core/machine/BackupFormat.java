@@ -5,6 +5,7 @@ import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.value.Formats;
+import concord.core.value.PlainJson;
 import concord.core.value.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -235,24 +236,34 @@ public final class BackupFormat {
         if (about.mayBeIncomplete) {
             fields.put("incomplete", true);
         }
-        return Value.of(fields).bytes();
+        return PlainJson.write(fields).bytes();
     }
 
     private static About about(byte[] json) {
         try {
-            var fields = Value.json(json).json();
+            if (!(PlainJson.read(Value.json(json)) instanceof Map<?, ?> fields)) {
+                throw new IllegalArgumentException("it is not an object");
+            }
             return new About(
-                    Instant.parse(fields.required("created_at").asText()),
-                    fields.required("cluster").asText(),
-                    fields.required("node").asText(),
-                    fields.required("release").asText(),
-                    fields.required("revision").asLong(),
-                    Instant.parse(fields.required("log_time").asText()),
-                    fields.required("keys").asLong(),
-                    fields.path("incomplete").asBoolean());
+                    Instant.parse(required(fields, "created_at")),
+                    required(fields, "cluster"),
+                    required(fields, "node"),
+                    required(fields, "release"),
+                    Long.parseLong(required(fields, "revision")),
+                    Instant.parse(required(fields, "log_time")),
+                    Long.parseLong(required(fields, "keys")),
+                    Boolean.TRUE.equals(fields.get("incomplete")));
         } catch (IllegalArgumentException | DateTimeException | ConcordException.InvalidRequest e) {
             throw new ConcordException.Damaged("its metadata cannot be read: " + e.getMessage());
         }
+    }
+
+    private static String required(Map<?, ?> fields, String name) {
+        Object field = fields.get(name);
+        if (field == null) {
+            throw new IllegalArgumentException("'" + name + "' is missing");
+        }
+        return field.toString();
     }
 
     private static final class CountingOutput extends OutputStream {

@@ -1,9 +1,9 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import concord.core.value.Json;
 import concord.core.value.Sha256;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import concord.core.value.Json;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;

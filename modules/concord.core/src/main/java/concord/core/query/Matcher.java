@@ -1,11 +1,11 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import concord.core.Comparison;
 import concord.core.Predicate;
 import concord.core.Value;
+import concord.core.value.PlainJson;
 import concord.core.value.StoredValue;
+import concord.jackson.JsonToken;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -97,10 +97,9 @@ public interface Matcher {
     private static Matcher contains(String pointer, Value part) {
         Pointer at = Pointer.of(pointer);
         byte[] wanted = encoded(part);
-        JsonNode tree = part.json();
         Texts.@Nullable Search search =
-                tree.isTextual()
-                        ? new Texts.Search(tree.textValue().getBytes(StandardCharsets.UTF_8))
+                PlainJson.read(part) instanceof String text
+                        ? new Texts.Search(text.getBytes(StandardCharsets.UTF_8))
                         : null;
         Pointer.Test test =
                 (json, parser) -> {

@@ -1,10 +1,10 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import concord.core.ConcordException;
 import concord.core.value.Json;
 import concord.core.value.Utf8;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

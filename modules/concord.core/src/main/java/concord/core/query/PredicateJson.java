@@ -1,15 +1,14 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.Comparison;
 import concord.core.ConcordException;
 import concord.core.Predicate;
 import concord.core.Value;
+import concord.core.value.PlainJson;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,7 +27,7 @@ public final class PredicateJson {
             throw new ConcordException.InvalidRequest(
                     "where compares a field with raw bytes; fields are JSON");
         }
-        return Value.json(operand.json());
+        return PlainJson.write(PlainJson.read(operand));
     }
 
     /// Rejects excessive nesting, and operands that would disagree on what a document is.
@@ -50,62 +49,61 @@ public final class PredicateJson {
     }
 
     /// Parses the text of a request into a tree, unless it is too long.
-    public static JsonNode tree(String json) {
+    public static Object tree(String json) {
         Value text = Value.json(json);
         PredicateSize.require(text.length());
-        return text.json();
+        return PlainJson.read(text);
     }
 
-    /// Parses a predicate.
+    /// Parses a predicate from a tree of [PlainJson].
     ///
-    /// @param path the location of `tree`, for error messages
-    public static Predicate read(JsonNode tree, String path) {
-        if (!tree.isObject()) {
+    /// @param path the location of `json`, for error messages
+    public static Predicate read(Object json, String path) {
+        if (!(json instanceof Map<?, ?> tree)) {
             throw refused(path, "it must be an object");
         }
-        if (tree.has("and")) {
+        if (tree.get("and") instanceof Object inner) {
             only(tree, path, Set.of("and"));
-            return new Predicate.And(list(tree.get("and"), path + ".and"));
+            return new Predicate.And(list(inner, path + ".and"));
         }
-        if (tree.has("or")) {
+        if (tree.get("or") instanceof Object inner) {
             only(tree, path, Set.of("or"));
-            return new Predicate.Or(list(tree.get("or"), path + ".or"));
+            return new Predicate.Or(list(inner, path + ".or"));
         }
-        if (tree.has("not")) {
+        if (tree.get("not") instanceof Object inner) {
             only(tree, path, Set.of("not"));
-            return new Predicate.Not(read(tree.get("not"), path + ".not"));
+            return new Predicate.Not(read(inner, path + ".not"));
         }
-        if (tree.has("include_raw")) {
+        if (tree.get("include_raw") instanceof Object inner) {
             only(tree, path, Set.of("include_raw"));
-            return new Predicate.IncludingRaw(read(tree.get("include_raw"), path + ".include_raw"));
+            return new Predicate.IncludingRaw(read(inner, path + ".include_raw"));
         }
         return readField(tree, path);
     }
 
-    private static Predicate readField(JsonNode tree, String path) {
+    private static Predicate readField(Map<?, ?> tree, String path) {
         only(tree, path, Set.of("field", "op", "value"));
         String pointer = text(tree, "field", path);
         String operator = text(tree, "op", path);
         if (operator.equals("exists")) {
             return new Predicate.Exists(pointer);
         }
-        JsonNode operand = tree.get("value");
+        Object operand = tree.get("value");
         if (operand == null) {
             throw refused(path, "'value' is missing");
         }
         return switch (operator) {
             case "in" -> {
-                if (!operand.isArray()) {
+                if (!(operand instanceof List<?> values)) {
                     throw refused(path, "'value' of 'in' must be an array");
                 }
-                List<Value> values = new ArrayList<>();
-                operand.forEach(it -> values.add(Value.json(it)));
-                yield new Predicate.In(pointer, values);
+                yield new Predicate.In(pointer, values.stream().map(PlainJson::write).toList());
             }
             case "starts-with" -> new Predicate.StartsWith(pointer, text(tree, "value", path));
-            case "contains" -> new Predicate.Contains(pointer, Value.json(operand));
+            case "contains" -> new Predicate.Contains(pointer, PlainJson.write(operand));
             default ->
-                    new Predicate.Compare(pointer, comparison(operator, path), Value.json(operand));
+                    new Predicate.Compare(
+                            pointer, comparison(operator, path), PlainJson.write(operand));
         };
     }
 
@@ -115,8 +113,8 @@ public final class PredicateJson {
                         refused(path, "'op' is '" + sign + "'; it must be one of " + OPERATORS));
     }
 
-    private static List<Predicate> list(JsonNode tree, String path) {
-        if (!tree.isArray()) {
+    private static List<Predicate> list(Object json, String path) {
+        if (!(json instanceof List<?> tree)) {
             throw refused(path, "it must be an array of predicates");
         }
         List<Predicate> predicates = new ArrayList<>();
@@ -126,17 +124,16 @@ public final class PredicateJson {
         return predicates;
     }
 
-    private static String text(JsonNode tree, String name, String path) {
-        JsonNode text = tree.get(name);
-        if (text == null || !text.isTextual()) {
+    private static String text(Map<?, ?> tree, String name, String path) {
+        if (!(tree.get(name) instanceof String text)) {
             throw refused(path, "'" + name + "' must be a string");
         }
-        return text.textValue();
+        return text;
     }
 
-    static void only(JsonNode tree, String path, Set<String> names) {
-        tree.fieldNames()
-                .forEachRemaining(name -> {
+    static void only(Map<?, ?> tree, String path, Set<String> names) {
+        tree.keySet()
+                .forEach(name -> {
                     if (!names.contains(name)) {
                         throw refused(
                                 path,
@@ -154,36 +151,38 @@ public final class PredicateJson {
 
     /// The JSON text of a predicate.
     public static String write(Predicate predicate) {
-        return Value.json(tree(predicate)).toString();
+        return PlainJson.write(tree(predicate)).toString();
     }
 
-    static JsonNode tree(Predicate predicate) {
-        ObjectNode tree = JsonNodeFactory.instance.objectNode();
-        switch (predicate) {
+    static Map<String, Object> tree(Predicate predicate) {
+        return switch (predicate) {
             case Predicate.Compare(var pointer, var comparison, var operand) ->
-                    tree.put("field", pointer)
-                            .put("op", comparison.sign())
-                            .set("value", operand.json());
-            case Predicate.In(var pointer, var values) -> {
-                ArrayNode array = tree.put("field", pointer).put("op", "in").putArray("value");
-                values.forEach(value -> array.add(value.json()));
-            }
-            case Predicate.Exists(var pointer) -> tree.put("field", pointer).put("op", "exists");
-            case Predicate.StartsWith(var pointer, var text) ->
-                    tree.put("field", pointer).put("op", "starts-with").put("value", text);
-            case Predicate.Contains(var pointer, var part) ->
-                    tree.put("field", pointer).put("op", "contains").set("value", part.json());
-            case Predicate.And(var all) -> {
-                ArrayNode array = tree.putArray("and");
-                all.forEach(it -> array.add(tree(it)));
-            }
-            case Predicate.Or(var any) -> {
-                ArrayNode array = tree.putArray("or");
-                any.forEach(it -> array.add(tree(it)));
-            }
-            case Predicate.Not(var other) -> tree.set("not", tree(other));
-            case Predicate.IncludingRaw(var whole) -> tree.set("include_raw", tree(whole));
-        }
+                    test(pointer, comparison.sign(), operand);
+            case Predicate.In(var pointer, var values) -> test(pointer, "in", values);
+            case Predicate.Exists(var pointer) -> test(pointer, "exists");
+            case Predicate.StartsWith(var pointer, var text) -> test(pointer, "starts-with", text);
+            case Predicate.Contains(var pointer, var part) -> test(pointer, "contains", part);
+            case Predicate.And(var all) -> Map.of("and", trees(all));
+            case Predicate.Or(var any) -> Map.of("or", trees(any));
+            case Predicate.Not(var other) -> Map.of("not", tree(other));
+            case Predicate.IncludingRaw(var whole) -> Map.of("include_raw", tree(whole));
+        };
+    }
+
+    private static List<?> trees(List<Predicate> predicates) {
+        return predicates.stream().map(PredicateJson::tree).toList();
+    }
+
+    private static Map<String, Object> test(String pointer, String operator) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("field", pointer);
+        tree.put("op", operator);
+        return tree;
+    }
+
+    private static Map<String, Object> test(String pointer, String operator, Object operand) {
+        Map<String, Object> tree = test(pointer, operator);
+        tree.put("value", operand);
         return tree;
     }
 }

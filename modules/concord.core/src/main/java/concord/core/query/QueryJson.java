@@ -1,13 +1,13 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Predicate;
 import concord.core.Query;
-import concord.core.Value;
+import concord.core.value.PlainJson;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -34,20 +34,18 @@ public final class QueryJson {
 
     private QueryJson() {}
 
-    /// Parses a query.
-    public static Query read(JsonNode tree) {
-        if (!tree.isObject()) {
+    /// Parses a query from a tree of [PlainJson].
+    public static Query read(Object json) {
+        if (!(json instanceof Map<?, ?> tree)) {
             throw PredicateJson.refused("query", "it must be an object");
         }
         PredicateJson.only(tree, "query", NAMES);
-        JsonNode range = tree.path("range");
-        if (!range.isMissingNode()) {
-            if (!range.isObject()) {
-                throw PredicateJson.refused("range", "it must be an object with from and to");
-            }
-            PredicateJson.only(range, "range", Set.of("from", "to"));
+        Object bounds = tree.get("range");
+        if (!((bounds == null ? Map.of() : bounds) instanceof Map<?, ?> range)) {
+            throw PredicateJson.refused("range", "it must be an object with from and to");
         }
-        JsonNode where = tree.get("where");
+        PredicateJson.only(range, "range", Set.of("from", "to"));
+        Object where = tree.get("where");
         return new Query(
                 text(tree, "prefix"),
                 text(tree, "suffix"),
@@ -76,56 +74,64 @@ public final class QueryJson {
         };
     }
 
-    private static boolean flag(@Nullable JsonNode flag) {
-        if (flag != null && !flag.isBoolean()) {
+    private static boolean flag(@Nullable Object flag) {
+        if (flag != null && !(flag instanceof Boolean)) {
             throw PredicateJson.refused("keys_only", "it must be true or false");
         }
-        return flag != null && flag.booleanValue();
+        return Boolean.TRUE.equals(flag);
     }
 
-    private static Optional<String> text(JsonNode tree, String name) {
-        JsonNode text = tree.get(name);
-        if (text != null && !text.isTextual()) {
-            throw PredicateJson.refused(name, "it must be a string");
-        }
-        return Optional.ofNullable(text).map(JsonNode::textValue);
+    private static Optional<String> text(Map<?, ?> tree, String name) {
+        return switch (tree.get(name)) {
+            case null -> Optional.empty();
+            case String text -> Optional.of(text);
+            default -> throw PredicateJson.refused(name, "it must be a string");
+        };
     }
 
-    private static OptionalInt number(JsonNode tree, String name) {
-        JsonNode number = tree.get(name);
-        if (number == null) {
-            return OptionalInt.empty();
-        }
-        if (!number.canConvertToExactIntegral() || !number.canConvertToInt()) {
+    private static OptionalInt number(Map<?, ?> tree, String name) {
+        Object number = tree.get(name);
+        try {
+            return number == null
+                    ? OptionalInt.empty()
+                    : OptionalInt.of(decimal(number).intValueExact());
+        } catch (ArithmeticException e) {
             throw PredicateJson.refused(
                     name, "it must be an integer of at most " + Integer.MAX_VALUE);
         }
-        return OptionalInt.of(number.intValue());
     }
 
-    private static OptionalLong revision(@Nullable JsonNode revision) {
-        if (revision == null) {
-            return OptionalLong.empty();
-        }
-        if (!revision.canConvertToExactIntegral() || !revision.canConvertToLong()) {
+    private static OptionalLong revision(@Nullable Object revision) {
+        try {
+            return revision == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(decimal(revision).longValueExact());
+        } catch (ArithmeticException e) {
             throw PredicateJson.refused("revision", "it must be an integer");
         }
-        return OptionalLong.of(revision.longValue());
+    }
+
+    private static BigDecimal decimal(Object json) {
+        if (json instanceof BigDecimal number) {
+            return number;
+        }
+        throw new ArithmeticException("not a number");
     }
 
     /// The JSON text of a query.
     public static String write(Query query) {
-        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        Map<String, Object> tree = new LinkedHashMap<>();
         query.prefix().ifPresent(it -> tree.put("prefix", it));
         query.suffix().ifPresent(it -> tree.put("suffix", it));
         query.contains().ifPresent(it -> tree.put("contains", it));
         query.pattern().ifPresent(it -> tree.put("pattern", it));
         if (query.from().isPresent() || query.to().isPresent()) {
-            ObjectNode range = tree.putObject("range");
+            Map<String, Object> range = new LinkedHashMap<>();
+            tree.put("range", range);
             query.from().ifPresent(it -> range.put("from", text(it)));
             query.to().ifPresent(it -> range.put("to", text(it)));
         }
-        query.where().ifPresent(it -> tree.set("where", PredicateJson.tree(it)));
+        query.where().ifPresent(it -> tree.put("where", PredicateJson.tree(it)));
         if (query.descending()) {
             tree.put("order", "desc");
         }
@@ -138,7 +144,7 @@ public final class QueryJson {
             tree.put("keys_only", true);
         }
         query.revision().ifPresent(it -> tree.put("revision", it));
-        return Value.json(tree).toString();
+        return PlainJson.write(tree).toString();
     }
 
     private static String text(Key key) {

@@ -1,6 +1,6 @@
 package concord.core.query;
 
-import com.fasterxml.jackson.core.JsonParser;
+import concord.jackson.JsonParser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,6 @@ package concord.core.recipe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +9,8 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.value.Json;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;

@@ -25,7 +25,14 @@ public final class BrokenJson {
 
     /// Returns the reason why parsing failed.
     public static String why(JsonProcessingException e) {
-        String message = SOURCE.matcher(e.getOriginalMessage()).replaceAll("$1");
+        return why(e.getOriginalMessage());
+    }
+
+    /// Returns the reason why parsing failed, from Jackson's message without its location.
+    ///
+    /// @since 0.8.0
+    public static String why(String original) {
+        String message = SOURCE.matcher(original).replaceAll("$1");
         if (message.contains("Invalid UTF-8")) {
             return "it is not text in UTF-8; save it as UTF-8";
         }

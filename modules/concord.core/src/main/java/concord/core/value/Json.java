@@ -1,25 +1,17 @@
 package concord.core.value;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import concord.core.ConcordException;
 import concord.core.spi.BrokenJson;
-import concord.core.spi.UniqueNames;
+import concord.jackson.JsonFactory;
+import concord.jackson.JsonGenerator;
+import concord.jackson.JsonParseException;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonProcessingException;
+import concord.jackson.JsonToken;
+import concord.jackson.StreamReadConstraints;
+import concord.jackson.StreamReadFeature;
+import concord.jackson.StreamWriteConstraints;
+import concord.jackson.json.JsonWriteFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,11 +24,14 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Parses and serializes JSON values. Numbers keep every digit, and duplicate names are rejected.
+/// Validates and minifies JSON. Numbers keep every digit, and duplicate names are rejected.
+///
+/// It uses Concord's own copy of Jackson's parser. An application can replace the original, and its
+/// versions disagree on what is JSON, so members would disagree on what a command does.
 public final class Json {
 
     /// Deep enough for any document, shallow enough for any thread's stack.
-    private static final int MAX_DEPTH = 500;
+    static final int MAX_DEPTH = 500;
 
     private static final int NAME_MAX_BYTES = StreamReadConstraints.DEFAULT_MAX_NAME_LEN;
 
@@ -46,7 +41,7 @@ public final class Json {
     /// The buffer size for UTF-8 validation.
     private static final int WINDOW_CHARS = 4 << 10;
 
-    private static final JsonFactory FACTORY =
+    static final JsonFactory FACTORY =
             JsonFactory.builder()
                     .streamReadConstraints(
                             StreamReadConstraints.builder()
@@ -83,25 +78,6 @@ public final class Json {
                     .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                     .build();
 
-    /// Loaded only for an application's own types, since it takes a fifth of a second.
-    private static final class Binding {
-        static final JsonMapper MAPPER =
-                JsonMapper.builder(FACTORY)
-                        .addModules(new JavaTimeModule(), new Jdk8Module())
-                        .addModule(
-                                new SimpleModule("exact")
-                                        .setDeserializerModifier(new ExactValues()))
-                        .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-                        .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-                        .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-                        .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                        .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                        .build();
-    }
-
     private Json() {}
 
     /// Returns a parser for validated JSON, positioned at the first token.
@@ -118,9 +94,9 @@ public final class Json {
     /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
     public static byte[] minify(String text) {
         String unmarked = text.startsWith("\ufeff") ? text.substring(1) : text;
-        try (JsonParser parser = UniqueNames.of(FACTORY.createParser(unmarked), text.length())) {
+        try (JsonParser parser = FACTORY.createParser(unmarked)) {
             // Parsed as text, so that an error shows a character and its column, not a byte.
-            requireOneValue(parser);
+            requireOneValue(parser, names(parser, text.length()));
             return Minified.of(unmarked);
         } catch (JsonProcessingException e) {
             throw notJson(e);
@@ -135,10 +111,9 @@ public final class Json {
     ///
     /// @throws ConcordException.InvalidRequest if it is not exactly one JSON value
     public static byte[] minify(byte[] bytes, int from, int length) {
-        try (JsonParser parser =
-                UniqueNames.of(FACTORY.createParser(bytes, from, length), length)) {
+        try (JsonParser parser = FACTORY.createParser(bytes, from, length)) {
             requireUtf8(ByteBuffer.wrap(bytes, from, length).slice());
-            requireOneValue(parser);
+            requireOneValue(parser, names(parser, length));
             return Minified.of(bytes, from, from + length);
         } catch (JsonProcessingException e) {
             throw notJson(e);
@@ -154,7 +129,7 @@ public final class Json {
     static byte @Nullable [] ofRaw(byte[] bytes) {
         try (JsonParser parser = RAW.createParser(bytes)) {
             requireUtf8(ByteBuffer.wrap(bytes));
-            requireOneValue(parser);
+            requireOneValue(parser, null);
             return Minified.of(bytes, 0, bytes.length);
         } catch (IOException | Minified.HalfPairException | ConcordException.InvalidRequest e) {
             return null;
@@ -186,8 +161,18 @@ public final class Json {
         return all >= 0;
     }
 
+    /// Takes the check for duplicate names over from the parser if the text is long.
+    private static @Nullable NameHashes names(JsonParser parser, int length) {
+        if (length < NameHashes.LONG_BYTES) {
+            return null;
+        }
+        parser.disable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        return new NameHashes();
+    }
+
     /// Validates the whole input without materializing strings.
-    private static void requireOneValue(JsonParser parser) throws IOException {
+    private static void requireOneValue(JsonParser parser, @Nullable NameHashes names)
+            throws IOException {
         int depth = 0;
         do {
             JsonToken token = parser.nextToken();
@@ -195,7 +180,15 @@ public final class Json {
                 throw notJson("it is empty");
             }
             if (token == JsonToken.FIELD_NAME) {
-                requireShort(parser.currentName());
+                String name = parser.currentName();
+                requireShort(name);
+                if (names != null && !names.add(name)) {
+                    throw new JsonParseException(parser, "Duplicate field '" + name + "'");
+                }
+            } else if (names != null && token == JsonToken.START_OBJECT) {
+                names.open();
+            } else if (names != null && token == JsonToken.END_OBJECT) {
+                names.close();
             }
             depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
         } while (depth > 0);
@@ -227,30 +220,20 @@ public final class Json {
         return json;
     }
 
-    static JsonNode tree(byte[] utf8) {
-        return read(
-                JsonNode.class,
-                () -> {
-                    try (JsonParser parser = FACTORY.createParser(utf8)) {
-                        parser.nextToken();
-                        return Trees.read(parser);
-                    }
-                });
+    /// Reads the value that begins at a parser's current token.
+    interface Reading<T> {
+        T read(JsonParser parser) throws IOException;
     }
 
-    static <T> T read(byte[] utf8, Class<T> type) {
-        return read(type, () -> Binding.MAPPER.readValue(utf8, type));
-    }
-
-    private interface Reading<T> {
-        T read() throws IOException;
-    }
-
-    private static <T> T read(Class<T> type, Reading<T> reading) {
-        try {
-            return reading.read();
+    /// Converts validated JSON to a type.
+    ///
+    /// @throws ConcordException.InvalidRequest if Java cannot hold one of its numbers
+    static <T> T parse(byte[] utf8, Class<T> type, Reading<T> reading) {
+        try (JsonParser parser = FACTORY.createParser(utf8)) {
+            parser.nextToken();
+            return reading.read(parser);
         } catch (JsonProcessingException e) {
-            throw misfit(type, BrokenJson.why(e));
+            throw misfit(type, BrokenJson.why(e.getOriginalMessage()));
         } catch (NumberFormatException e) {
             // Jackson does not wrap this: the exponent of a number overflows an int.
             throw misfit(type, String.valueOf(e.getMessage()));
@@ -259,34 +242,16 @@ public final class Json {
         }
     }
 
-    private static ConcordException.InvalidRequest misfit(Class<?> type, String why) {
+    /// The failure of a conversion to a type.
+    static ConcordException.InvalidRequest misfit(Class<?> type, String why) {
         return new ConcordException.InvalidRequest(
                 "the value does not fit " + type.getTypeName() + ": " + why);
     }
 
-    /// Serializes an object or a tree.
+    /// Returns a text as a JSON string.
     ///
-    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize it
-    public static byte[] write(Object object) {
-        if (object instanceof String text) {
-            return quote(text);
-        }
-        try {
-            byte[] json = Binding.MAPPER.writeValueAsBytes(object);
-            // A serializer can write any bytes, and one name twice.
-            return object instanceof Integer || object instanceof Long
-                    ? json
-                    : minify(json, 0, json.length);
-        } catch (JsonProcessingException e) {
-            throw new ConcordException.InvalidRequest(
-                    "cannot write "
-                            + object.getClass().getTypeName()
-                            + " as JSON: "
-                            + e.getOriginalMessage());
-        }
-    }
-
-    private static byte[] quote(String text) {
+    /// @throws ConcordException.InvalidRequest if it has an unpaired surrogate
+    public static byte[] quote(String text) {
         var out = new ByteArrayOutputStream(text.length() + 2);
         try (JsonGenerator generator = FACTORY.createGenerator(out)) {
             generator.writeString(text);
@@ -300,7 +265,7 @@ public final class Json {
         var at = e.getLocation();
         String where =
                 at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-        return notJson(BrokenJson.why(e) + where);
+        return notJson(BrokenJson.why(e.getOriginalMessage()) + where);
     }
 
     private static ConcordException.InvalidRequest halfPair() {

@@ -1,6 +1,5 @@
 package concord.core.value;
 
-import concord.core.ConcordException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -89,11 +88,6 @@ final class Minified {
         int character = 0;
         for (int i = 0; i < UNICODE_DIGITS; i++) {
             character = (character << 4) | Character.digit(in[at++], 16);
-        }
-        if (character < 0) {
-            // An application may bring a Jackson that checks only the low byte of each digit.
-            throw new ConcordException.InvalidRequest(
-                    "value is not a JSON value: an escape has a digit that is not hexadecimal");
         }
         return (char) character;
     }

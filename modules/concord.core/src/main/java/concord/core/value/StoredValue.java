@@ -158,7 +158,7 @@ public final class StoredValue implements Value {
     @Override
     public JsonNode json() {
         requireJson();
-        return Json.tree(array());
+        return Trees.read(array());
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class StoredValue implements Value {
             return type.cast(bytes());
         }
         requireJson();
-        return Json.read(array(), type);
+        return Binding.read(array(), type);
     }
 
     /// Returns the content as JDK types, which both Jackson 2 and Jackson 3 can serialize.

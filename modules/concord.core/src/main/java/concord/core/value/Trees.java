@@ -1,22 +1,26 @@
 package concord.core.value;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import concord.jackson.JsonParser;
+import concord.jackson.JsonToken;
 import java.io.IOException;
 
-/// Reads the same trees as the mapper of [Json], without loading its several hundred classes.
+/// Reads the same trees as the mapper of [Binding], without loading its several hundred classes.
 final class Trees {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private Trees() {}
 
-    /// Reads the value that begins at the current token. The parser must limit the depth.
-    static JsonNode read(JsonParser in) throws IOException {
+    static JsonNode read(byte[] utf8) {
+        return Json.parse(utf8, JsonNode.class, Trees::read);
+    }
+
+    /// Reads the value that begins at the current token.
+    private static JsonNode read(JsonParser in) throws IOException {
         return switch (in.currentToken()) {
             case START_OBJECT -> {
                 ObjectNode object = NODES.objectNode();

@@ -74,16 +74,17 @@ class JsonTest {
         assertThrows(ConcordException.InvalidRequest.class, () -> Json.minify(longer));
         assertThrows(
                 ConcordException.InvalidRequest.class,
-                () -> Json.write(Map.of("é".repeat(25_001), 1)));
+                () -> Binding.write(Map.of("é".repeat(25_001), 1)));
     }
 
     @Test
     void anObjectIsWrittenAsItCouldBeRead() {
         BigInteger longest = new BigInteger("7".repeat(1_000));
         assertEquals(
-                "{\"n\":" + longest + "}", new String(Json.write(Map.of("n", longest)), UTF_8));
+                "{\"n\":" + longest + "}", new String(Binding.write(Map.of("n", longest)), UTF_8));
         BigInteger longer = longest.multiply(BigInteger.TEN);
-        assertThrows(ConcordException.InvalidRequest.class, () -> Json.write(Map.of("n", longer)));
+        assertThrows(
+                ConcordException.InvalidRequest.class, () -> Binding.write(Map.of("n", longer)));
     }
 
     /// Logged values must be readable regardless of the limits under which they were accepted.
@@ -98,8 +99,8 @@ class JsonTest {
     @Test
     void aTreeHasEveryDigitToo() {
         BigDecimal exact = new BigDecimal("123456789012345678901234567890.10");
-        assertEquals(exact, Json.tree(Json.minify(exact.toString())).decimalValue());
-        assertEquals("1.10", new String(Json.write(Json.tree(Json.minify("1.10"))), UTF_8));
+        assertEquals(exact, Trees.read(Json.minify(exact.toString())).decimalValue());
+        assertEquals("1.10", new String(Binding.write(Trees.read(Json.minify("1.10"))), UTF_8));
     }
 
     @Test
@@ -110,15 +111,15 @@ class JsonTest {
                         {"z": [0, -0, 2147483647, 2147483648, -9223372036854775808, 9223372036854775808],
                          "a": [1.0, 1.10, -0.0, 1e3, 1E-400], "": {"é\\n": [true, false, null, "", [], {}]}}
                         """);
-        JsonNode mapped = Json.read(json, JsonNode.class);
-        assertEquals(mapped, Json.tree(json));
-        assertEquals(mapped.toString(), Json.tree(json).toString());
+        JsonNode mapped = Binding.read(json, JsonNode.class);
+        assertEquals(mapped, Trees.read(json));
+        assertEquals(mapped.toString(), Trees.read(json).toString());
     }
 
     @Test
     void aNumberBeyondWhatJavaCanHoldIsStoredAndNotRead() {
         byte[] stored = Json.minify("1e9999999999");
-        assertThrows(ConcordException.InvalidRequest.class, () -> Json.tree(stored));
+        assertThrows(ConcordException.InvalidRequest.class, () -> Trees.read(stored));
     }
 
     @Test
@@ -153,7 +154,7 @@ class JsonTest {
             for (int pairs : new int[] {1, 1_000, 4_000, 30_000}) {
                 String text = "x".repeat(offset) + "\uD83E\uDD98".repeat(pairs);
                 assertEquals("\"" + text + "\"", minified("\"" + text + "\""));
-                assertEquals("\"" + text + "\"", new String(Json.write(text), UTF_8));
+                assertEquals("\"" + text + "\"", new String(Json.quote(text), UTF_8));
             }
         }
     }
@@ -197,7 +198,7 @@ class JsonTest {
     void nestingHasABottom() {
         String deepest = "[".repeat(DEEPEST) + "]".repeat(DEEPEST);
         assertEquals(deepest, minified(deepest));
-        assertTrue(Json.tree(Json.minify(deepest)).isArray());
+        assertTrue(Trees.read(Json.minify(deepest)).isArray());
         refused("[" + deepest + "]");
         refused("{\"a\":".repeat(100_000));
     }
@@ -205,9 +206,10 @@ class JsonTest {
     @Test
     void anObjectIsNeverWrittenDeeperThanItCanBeRead() {
         Object deepest = nested(DEEPEST);
-        assertTrue(Json.tree(Json.write(deepest)).isArray());
-        assertThrows(ConcordException.InvalidRequest.class, () -> Json.write(nested(DEEPEST + 1)));
-        assertThrows(ConcordException.InvalidRequest.class, () -> Json.write(nested(100_000)));
+        assertTrue(Trees.read(Binding.write(deepest)).isArray());
+        assertThrows(
+                ConcordException.InvalidRequest.class, () -> Binding.write(nested(DEEPEST + 1)));
+        assertThrows(ConcordException.InvalidRequest.class, () -> Binding.write(nested(100_000)));
     }
 
     private static List<Object> nested(int depth) {
@@ -277,7 +279,7 @@ class JsonTest {
                     assertArrayEquals(minified, Json.minify(new String(changed, UTF_8)));
                     assertArrayEquals(minified, minify(minified));
                     assertArrayEquals(minified, Json.minify(new String(minified, UTF_8)));
-                    assertTrue(Json.tree(minified).isObject());
+                    assertTrue(Trees.read(minified).isObject());
                 });
     }
 
@@ -301,10 +303,8 @@ class JsonTest {
     }
 
     @Test
-    void theDigitsOfAnEscapeAreAsciiWhateverTheParserAccepts() {
-        String text = "\"\\u004\u0131\"";
-        refused(text);
-        assertThrows(ConcordException.InvalidRequest.class, () -> Minified.of(text));
+    void theDigitsOfAnEscapeAreAscii() {
+        refused("\"\\u004\u0131\"");
     }
 
     @Test

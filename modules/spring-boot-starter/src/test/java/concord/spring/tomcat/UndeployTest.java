@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UndeployTest {
 
     private static final String LIBRARIES =
-            "concord.(core|raft|tls)|client-all|ratis|re2j|fasterxml|slf4j-api";
+            "concord.(core|raft|tls)|client-all|ratis|re2j|party.jackson|fasterxml|slf4j-api";
 
     @Test
     void aClientLeavesNothing(@TempDir Path directory) throws Exception {

@@ -90,7 +90,7 @@ class LinkedOnJava21IT {
                 """
                 set -e
                 mkdir jars
-                for jar in concord-core concord-raft concord-tls jackson slf4j-api thirdparty-ratis thirdparty-re2j; do cp '%2$s'/$jar* jars; done
+                for jar in concord-core concord-raft concord-tls jackson slf4j-api thirdparty-jackson thirdparty-ratis thirdparty-re2j; do cp '%2$s'/$jar* jars; done
                 '%1$s/bin/jlink' -p jars --add-modules %3$s --output image
                 '%1$s/bin/javac' -cp 'jars/*' App.java
                 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=member -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem

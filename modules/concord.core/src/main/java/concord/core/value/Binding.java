@@ -1,0 +1,82 @@
+package concord.core.value;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import concord.core.ConcordException;
+import concord.core.spi.BrokenJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// Converts an application's objects to and from JSON, with the application's version of Jackson.
+/// Loading it takes a fifth of a second, and the state machine never does.
+public final class Binding {
+
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder()
+                    .streamReadConstraints(
+                            StreamReadConstraints.builder()
+                                    .maxNestingDepth(Json.MAX_DEPTH)
+                                    .maxStringLength(Integer.MAX_VALUE)
+                                    .build())
+                    .streamWriteConstraints(
+                            StreamWriteConstraints.builder()
+                                    .maxNestingDepth(Json.MAX_DEPTH)
+                                    .build())
+                    .disable(JsonFactory.Feature.CHARSET_DETECTION) // UTF-8, nothing else
+                    .build();
+
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder(FACTORY)
+                    .addModules(new JavaTimeModule(), new Jdk8Module())
+                    .addModule(new SimpleModule("exact").setDeserializerModifier(new ExactValues()))
+                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                    .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                    .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                    .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .build();
+
+    private Binding() {}
+
+    static <T> T read(byte[] utf8, Class<T> type) {
+        try {
+            return MAPPER.readValue(utf8, type);
+        } catch (JsonProcessingException e) {
+            throw Json.misfit(type, BrokenJson.why(e));
+        } catch (NumberFormatException e) {
+            // Jackson does not wrap this: the exponent of a number overflows an int.
+            throw Json.misfit(type, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Serializes an object or a tree.
+    ///
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize it
+    public static byte[] write(Object object) {
+        try {
+            // As text, because some versions of Jackson alter characters that they encode. It is
+            // validated, because a serializer can write anything, and one name twice.
+            return Json.minify(MAPPER.writeValueAsString(object));
+        } catch (JsonProcessingException e) {
+            throw new ConcordException.InvalidRequest(
+                    "cannot write "
+                            + object.getClass().getTypeName()
+                            + " as JSON: "
+                            + e.getOriginalMessage());
+        }
+    }
+}
