@@ -81,11 +81,7 @@ public final class Client implements AutoCloseable {
         Session session = new Session(calls, builder.wall);
         Context options = new Context(Optional.empty(), builder.timeout);
         remote = new Remote(calls, session, new AsyncCalls(calls, session, traces), options);
-        access =
-                new AccessFacade(
-                        new RemoteHandler(remote, attachments, new RemoteQueues()),
-                        options,
-                        Optional::empty);
+        access = new AccessFacade(new RemoteHandler(remote, attachments), options, Optional::empty);
     }
 
     /// Creates a client for servers without TLS, or with certificates that Java trusts by default.

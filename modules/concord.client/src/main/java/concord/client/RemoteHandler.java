@@ -76,8 +76,7 @@ import java.util.function.Supplier;
 ///
 /// @param client the calls of the client, with its default options
 /// @param attachments the state that the recipes keep for the client
-record RemoteHandler(Remote client, Attachments attachments, RemoteQueues queues)
-        implements Handler, QueueServer {
+record RemoteHandler(Remote client, Attachments attachments) implements Handler, QueueServer {
 
     /// The timeout of a membership change, which includes a new member catching up.
     private static final Duration CHANGE = Duration.ofMinutes(10);
@@ -105,7 +104,7 @@ record RemoteHandler(Remote client, Attachments attachments, RemoteQueues queues
 
     @Override
     public Joined join(LeaseRequest.GrantAndPut request, Context context) {
-        return queues.join(request, client.with(context));
+        return RemoteQueues.join(request, client.with(context));
     }
 
     @Override
@@ -368,7 +367,6 @@ record RemoteHandler(Remote client, Attachments attachments, RemoteQueues queues
                     Duration.ofMillis(remote.status().getClockGapMillis());
             case MemberRequest.GetMemory getMemory ->
                     Optional.of(remote.status())
-                            .filter(it -> it.getMemoryMaxBytes() > 0) // Fallback for 0.6.0: none
                             .map(it ->
                                     new StoreMemory(it.getMemoryBytes(), it.getMemoryMaxBytes()));
             case MemberRequest.GetIdentity getIdentity -> {

@@ -44,7 +44,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A recipe joins its queue through a server in one call.
 @Timeout(90)
@@ -151,21 +150,14 @@ class JoinQueueTest extends OperationHook {
         assertTrue(lock().acquire(WAIT).isPresent());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLostAnswerLeavesOnePlaceEvenIfTheNextServerLacksTheCall(boolean isNextOlder) {
-        afterPut.set(() -> {
-            proxy.hide(isNextOlder ? "JoinQueue" : "");
-            proxy.cut();
-        });
+    @Test
+    void aLostAnswerLeavesOnePlace() {
+        afterPut.set(proxy::cut);
 
         try (Lock.Held held = lock().acquire(WAIT).orElseThrow()) {
             assertEquals(
                     List.of(held.token()), places().stream().map(Entry::createRevision).toList());
             assertEquals(1, places().getFirst().version());
-            assertEquals(
-                    isNextOlder,
-                    seen.stream().anyMatch(it -> it.kind() == OperationKind.LEASE_REVOKE));
         }
         assertEquals(List.of(), member.store().leases().list());
     }
@@ -181,21 +173,7 @@ class JoinQueueTest extends OperationHook {
     }
 
     @Test
-    void aServerThatLacksTheCallGetsAGrantAndAPut() {
-        proxy.hide("JoinQueue");
-
-        try (Lock.Held _ = lock().acquire(WAIT).orElseThrow()) {
-            assertEquals(
-                    List.of(LEASE_GRANT, KV_PUT, KV_LIST),
-                    seen.stream().map(OperationCall::kind).limit(3).toList());
-            assertEquals(Optional.empty(), lock().acquire(Duration.ZERO));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"JoinQueue", ""})
-    void aRefusedPutLeavesNoLease(String lacking) {
-        proxy.hide(lacking);
+    void aRefusedPutLeavesNoLease() {
         try (Client limited =
                 connect("limited", Grant.onPrefix("other/", Permission.WRITE, Permission.DELETE))) {
             Lock lock = new Lock(limited.store(), "job", TTL);

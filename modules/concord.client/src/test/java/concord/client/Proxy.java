@@ -1,7 +1,5 @@
 package concord.client;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,7 +37,6 @@ final class Proxy implements AutoCloseable {
     private volatile boolean refusing;
     private volatile boolean paused;
     private volatile long byteNanos;
-    private volatile String hidden = "";
 
     /// The sockets that lead to clients.
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
@@ -148,11 +145,6 @@ final class Proxy implements AutoCloseable {
         dropping = answers;
     }
 
-    /// Garbles the name of a method in requests, so that the server seems to lack it.
-    void hide(String method) {
-        hidden = method;
-    }
-
     /// Refuses new connections.
     void refuse(boolean connections) {
         refusing = connections;
@@ -198,12 +190,6 @@ final class Proxy implements AutoCloseable {
                                 : -1;
                 if (code >= 0) {
                     goAway(code, "");
-                }
-                if (!answers && !hidden.isEmpty()) {
-                    int at = new String(buffer, 0, read, ISO_8859_1).indexOf(hidden);
-                    if (at >= 0) {
-                        buffer[at] = '_';
-                    }
                 }
                 int passed = answers ? passing(read) : read;
                 if (!(answers && dropping) && !forgotten.contains(from)) {

@@ -34,7 +34,7 @@ public sealed interface Predicate {
     ///   is raw bytes
     static Predicate field(String pointer, Comparison comparison, Value operand) {
         Predicate test = new Compare(pointer, comparison, operand);
-        // Fallback for 0.6.0, which stored a ZonedDateTime without its zone.
+        // Up to 0.6.0, a ZonedDateTime was stored without its zone.
         Optional<Value> older =
                 comparison == Comparison.EQUAL || comparison == Comparison.NOT_EQUAL
                         ? TimeText.withoutZone(operand)

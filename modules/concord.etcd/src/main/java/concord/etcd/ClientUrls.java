@@ -12,7 +12,8 @@ import java.util.TreeMap;
 /// The client URLs of the members, in the replicated state.
 ///
 /// An attribute cannot be deleted, so all members share one. It has a line `ID URL,URL` for each,
-/// and loses those of former members at the next change. Up to 0.6.0, each name has its own.
+/// and loses those of former members at the next change. Up to 0.6.0, each name had its own, which
+/// is still read.
 record ClientUrls(Node node) {
 
     private static final String SHARED = "etcd/members";
@@ -35,14 +36,6 @@ record ClientUrls(Node node) {
         lines.keySet().retainAll(members.stream().map(this::id).toList());
         boolean isStored = urls.equals(lines(stored).get(id(node.name())));
         lines.put(id(node.name()), urls);
-        // Fallback for 0.6.0: such a member has no line, and reads only single attributes.
-        if (members.stream().anyMatch(it -> !lines.containsKey(id(it)) && !of(it).isEmpty())) {
-            String name = single(node.name());
-            Attribute single = read(name);
-            if (!urls.equals(text(single)) && !node.replace(name, single, urls.getBytes(UTF_8))) {
-                return false;
-            }
-        }
         return isStored || node.replace(SHARED, stored, bytes(lines));
     }
 

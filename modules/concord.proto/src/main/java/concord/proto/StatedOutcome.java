@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import concord.core.ConcordException;
 import concord.core.ErrorCode;
 import concord.core.WriteOutcome;
-import concord.core.value.FailurePhrase;
 import java.util.Arrays;
 import java.util.OptionalInt;
 
@@ -48,23 +47,13 @@ public final class StatedOutcome {
     public static ConcordException reported(
             ErrorCode code, String message, long oldestRevision, int reasonBytes, String outcome) {
         String reason = reason(message, reasonBytes);
-        // Fallback for 0.6.0: its servers state the outcome only in words.
-        String name =
-                outcome.isEmpty() && message.startsWith("; nothing was written", reason.length())
-                        ? WriteOutcome.NOT_APPLIED.name()
-                        : outcome;
-        if (outcome.isEmpty()
-                && (FailurePhrase.EXECUTED_BEFORE.isIn(message)
-                        || FailurePhrase.REFUSED_BEFORE_AS_INVALID.isIn(message))) {
-            return ConcordException.reported(code, message, 0).withOutcome(WriteOutcome.UNKNOWN);
-        }
-        if (name.isEmpty() || reason.equals(message)) {
+        if (outcome.isEmpty() || reason.equals(message)) {
             return ConcordException.reported(code, message, oldestRevision);
         }
         return ConcordException.reported(code, reason, oldestRevision)
                 .withOutcome(
                         Arrays.stream(WriteOutcome.values())
-                                .filter(it -> it.name().equals(name))
+                                .filter(it -> it.name().equals(outcome))
                                 .findAny()
                                 .orElse(WriteOutcome.UNKNOWN));
     }

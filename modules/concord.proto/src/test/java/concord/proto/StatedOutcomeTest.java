@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import concord.core.ConcordException;
 import concord.core.ErrorCode;
 import concord.core.WriteOutcome;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatedOutcomeTest {
@@ -37,28 +36,6 @@ class StatedOutcomeTest {
     @Test
     void anOutcomeOfALaterReleaseIsUnknown() {
         assertEquals(WriteOutcome.UNKNOWN, outcome("né leader; it is half done", "HALF"));
-    }
-
-    /// Fallback for 0.6.0: its servers send the length of the reason, but no outcome.
-    @Test
-    void withoutANameTheWordsOfTheLastReleaseCount() {
-        assertEquals(WriteOutcome.NOT_APPLIED, outcome("né leader; nothing was written", ""));
-        assertEquals(
-                WriteOutcome.UNKNOWN,
-                outcome("né leader; the write may or may not take effect", ""));
-    }
-
-    /// Fallback for 0.6.0: its servers call these refusals invalid requests.
-    @Test
-    void aRefusalThatMayFollowAnExecutionIsUnknown() {
-        for (String message :
-                List.of(
-                        "the transaction was executed; its results were too large to be kept: read the keys",
-                        "an earlier attempt of this write was refused (INVALID_REQUEST), and nothing was written.")) {
-            assertEquals(
-                    WriteOutcome.UNKNOWN,
-                    StatedOutcome.reported(ErrorCode.INVALID_REQUEST, message, 0, 0, "").outcome());
-        }
     }
 
     private static WriteOutcome outcome(String message, String name) {

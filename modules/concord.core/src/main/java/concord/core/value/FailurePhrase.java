@@ -26,10 +26,7 @@ public enum FailurePhrase {
     /// A member cannot take the address of another.
     ADDRESS_TAKEN("another member has the address", true),
     /// A transaction with this idempotency key was executed, and its result was not kept.
-    EXECUTED_BEFORE("; its results were too large to be kept: read the keys", false),
-    /// Fallback for 0.6.0: its sessions replay [#EXECUTED_BEFORE] like any invalid request.
-    REFUSED_BEFORE_AS_INVALID(
-            "an earlier attempt of this write was refused (INVALID_REQUEST)", true);
+    EXECUTED_BEFORE("; its results were too large to be kept: read the keys", false);
 
     private final String text;
     private final boolean beginsMessage;

@@ -11,7 +11,7 @@ import java.util.List;
 /// The image of a release: made from the repository's own history the first time that it is asked
 /// for, and kept below `target`.
 enum ReleasedImage {
-    LAST("0.6.0", "75694f82");
+    LAST("0.7.0", "ada71305");
 
     final String version;
     private final String commit;

@@ -67,8 +67,6 @@ class MessageMatchingTest {
                                 "web/http/UnroutedFailures",
                                 // The text of an etcd server, which its own clients match too.
                                 "cli/data/etcd/Gateway",
-                                // The text of a server of 0.6.0, which sends no outcome.
-                                "proto/StatedOutcome",
                                 // These only lay out a message of Concord, and decide nothing by
                                 // it.
                                 "cli/data/ImportedLine",
