@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Range;
+import concord.core.Store;
 import concord.core.recipe.Barrier;
 import concord.core.recipe.Lock;
 import concord.core.recipe.ReadWriteLock;
@@ -13,10 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A read-write lock and a barrier.
 class MoreRecipesTest {
@@ -75,5 +79,25 @@ class MoreRecipesTest {
             }
         }
         assertTrue(barrier.await(Duration.ZERO), "it stays open");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"open", ""})
+    void aPartyMayCleanUpAfterItsOwnAwait(String deleted) throws Exception {
+        Store store = concord.store();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int round = 0; round < 50; round++) {
+                String name = "round-" + round;
+                Callable<Boolean> party =
+                        () -> {
+                            boolean hasPassed = new Barrier(store, name, 3, TTL).await(LONG);
+                            store.deleteRange(Range.prefix("barriers/" + name + "/" + deleted));
+                            return hasPassed;
+                        };
+                for (Future<Boolean> passed : threads.invokeAll(List.of(party, party, party))) {
+                    assertTrue(passed.get(), name);
+                }
+            }
+        }
     }
 }

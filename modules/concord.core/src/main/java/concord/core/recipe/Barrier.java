@@ -1,5 +1,6 @@
 package concord.core.recipe;
 
+import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Condition;
 import concord.core.Entry;
@@ -12,9 +13,11 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
+import concord.core.Written;
 import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// A distributed barrier that blocks processes until a given number of them have arrived. It is
 /// single-use: once it has opened, later arrivals pass immediately. Use a new name for each round.
@@ -28,7 +31,8 @@ import java.util.List;
 ///
 /// It is thread-safe. Each waiting call counts as one party, also within one process.
 ///
-/// The key `barriers/NAME/open` records that, and never expires. Delete it when the round is over.
+/// The key `barriers/NAME/open` records the opening, and never expires. Any party may delete it
+/// once its own `await` has returned true: the parties that have arrived by then still pass.
 public final class Barrier {
 
     private final Store store;
@@ -64,7 +68,7 @@ public final class Barrier {
     /// @throws ConcordException as [Lock#acquire] does
     public boolean await(Duration timeout) {
         Deadline time = Deadline.of(timeout);
-        boolean hasArrived = false;
+        Opening opening = null;
         // Every attempt puts the same key. The lease of an earlier attempt may survive an outage,
         // and a second key would count this party twice.
         Key own = null;
@@ -73,16 +77,17 @@ public final class Barrier {
             try {
                 lease = KeptLease.grant(store, time.lenient(store), ttl);
                 own = own != null ? own : Key.of(prefix + lease.id());
-                time.lenient(store)
-                        .put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
-                hasArrived = true;
-                if (awaitOpen(own, time)) {
+                Written arrival =
+                        time.lenient(store)
+                                .put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
+                opening = opening != null ? opening : new Opening(arrival.revision());
+                if (awaitOpen(own, opening, time)) {
                     return true;
                 }
             } catch (ConcordException.NotFound e) {
                 time.pause(); // this process was paused for longer than the TTL
             } catch (ConcordException e) {
-                if (!hasArrived) {
+                if (opening == null) {
                     throw Deadline.failed(
                             "this party has not arrived at the barrier '" + name + "'", e);
                 }
@@ -99,7 +104,7 @@ public final class Barrier {
     /// Waits until the barrier is open.
     ///
     /// @return false on timeout, or if this party has lost its key
-    private boolean awaitOpen(Key own, Deadline time) {
+    private boolean awaitOpen(Key own, Opening opening, Deadline time) {
         while (true) {
             Store view = time.lenient(store);
             Page page = view.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
@@ -114,8 +119,8 @@ public final class Barrier {
             if (time.isOver() || !keys.contains(own)) {
                 return false;
             }
-            if (!awaitChange(page.revision() + 1, time) && time.isOver()) {
-                return false;
+            if (opening.await(page.revision(), time)) {
+                return true;
             }
         }
     }
@@ -135,15 +140,37 @@ public final class Barrier {
         return true;
     }
 
-    /// Waits for a change, but no longer than until the next recheck.
-    ///
-    /// @return whether the keys of the barrier may have changed
-    private boolean awaitChange(long from, Deadline time) {
-        try (Watcher watcher = time.strict(store).watch(Watch.prefix(prefix).from(from))) {
-            long nanos = Math.min(time.leftNanos(), Deadline.RECHECK.toNanos());
-            return watcher.poll(Duration.ofNanos(nanos)).isPresent();
-        } catch (ConcordException.Compacted e) {
-            return true; // fell behind the history: list again
+    /// Follows every change since a party's arrival. A list is not enough, because a faster party
+    /// can open the barrier, pass and delete the key between two lists.
+    private final class Opening {
+
+        /// The revision up to which the key `open` has not changed.
+        private long seen;
+
+        Opening(long arrival) {
+            seen = arrival;
+        }
+
+        /// Waits for a change after a list, but no longer than until the next recheck.
+        ///
+        /// @return whether the barrier has been open
+        boolean await(long listed, Deadline time) {
+            try (Watcher watcher = time.strict(store).watch(Watch.prefix(prefix).from(seen + 1))) {
+                Optional<Changes> next;
+                do {
+                    long nanos = Math.min(time.leftNanos(), Deadline.RECHECK.toNanos());
+                    next = watcher.poll(Duration.ofNanos(nanos));
+                    if (next.stream()
+                            .flatMap(it -> it.changes().stream())
+                            .anyMatch(it -> it.key().equals(Key.of(opened)))) {
+                        return true;
+                    }
+                    seen = Math.max(seen, watcher.passed());
+                } while (next.isPresent() && seen <= listed);
+            } catch (ConcordException.Compacted e) {
+                seen = Math.max(seen, listed); // fell behind the history: list again
+            }
+            return false;
         }
     }
 }
