@@ -14,6 +14,7 @@ import concord.core.Written;
 import concord.core.recipe.Claim;
 import concord.core.recipe.LockMonitor;
 import concord.core.recipe.LockObserver.Outcome;
+import concord.core.recipe.LockRefusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -51,6 +52,7 @@ public final class ConcordLockProvider implements ExtensibleLockProvider {
     }
 
     private ConcordLockProvider(Store store, boolean wraps) {
+        LockRefusal.check(store);
         this.store = store;
         this.wraps = wraps;
     }

@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// - It is thread-safe. Only [#current] throws if the store is unreachable.
 /// - **A former leader may still be working when the next one begins,** so send the fencing token
 ///   with each write, as [concord.core.recipe.Lock] shows.
-/// - **All instances must use the same cluster.** Each standalone member elects its own instance.
+/// - The application does not start until its properties say where the store runs, and name the
+///   election if the store is shared.
 ///
 /// The instance campaigns from the start of the context to its stop, if it injects this bean, has a
 /// [WhileLeader] method, or sets `concord.leader.enabled`. With `concord.leader.only-when-ready`,
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /// @since 0.2.0
 public final class Leader {
 
-    static final String ROLE = "${concord.leader.role:${spring.application.name:application}}";
+    static final String ROLE = "${concord.leader.role:${spring.application.name:}}";
 
     private static final System.Logger LOG = System.getLogger("concord");
 
@@ -59,8 +60,9 @@ public final class Leader {
         void changed(Leader leader, boolean leads);
     }
 
-    private final Election election;
+    private final Store store;
     private final String role;
+    private final Duration ttl;
     private final Listener listener;
     private final List<LeaderWork> works = new ArrayList<>();
 
@@ -80,8 +82,9 @@ public final class Leader {
     private OptionalLong announced = OptionalLong.empty();
 
     Leader(Store store, String role, Duration ttl, Listener listener) {
-        this.election = new Election(store, role, ttl);
+        this.store = store;
         this.role = role;
+        this.ttl = ttl;
         this.listener = listener;
     }
 
@@ -114,7 +117,7 @@ public final class Leader {
     ///
     /// @throws concord.core.ConcordException if the read fails
     public Optional<String> current() {
-        return election.leader();
+        return election().leader();
     }
 
     /// Runs work on this thread if this instance leads, and interrupts it when the leadership ends.
@@ -184,6 +187,11 @@ public final class Leader {
         }
     }
 
+    /// Is not kept in a field, since a store may refuse elections that the application never uses.
+    private Election election() {
+        return new Election(store, role, ttl);
+    }
+
     /// Starts to campaign, unless it does already.
     void join() {
         update(() -> joined = true);
@@ -226,7 +234,7 @@ public final class Leader {
         try {
             change.run();
             if (joined && ready && candidacy == null && workers.isEmpty()) {
-                candidacy = election.nominate(Claim.thisProcess(), this::won, this::lost);
+                candidacy = election().nominate(Claim.thisProcess(), this::won, this::lost);
             }
         } finally {
             lock.unlock();

@@ -1,15 +1,18 @@
 package concord.spring;
 
+import concord.core.ClusterSettings;
+import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Store;
+import concord.core.recipe.LockRefusal;
 import concord.spring.config.ConfigFollower;
-import java.time.Duration;
 import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -31,19 +34,57 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 @ConditionalOnSingleCandidate(Store.class)
 public class LeaderAutoConfiguration {
 
+    private static final String UNNAMED = "application";
+
+    private static final String NEEDS_NAME =
+            "the application has no name, so it would share its election with every other such"
+                    + " application in this store; set spring.application.name or"
+                    + " concord.leader.role. If instances without a name are running, set"
+                    + " concord.leader.role="
+                    + UNNAMED
+                    + " to stay in their election";
+
     /// Called by Spring.
     public LeaderAutoConfiguration() {}
 
     @Bean
     LeaderLifecycle concordLeaderLifecycle(
-            Store store, Environment environment, Optional<Leader.Listener> events) {
-        Binder binder = Binder.get(environment);
+            Store store,
+            ObjectProvider<Concord> members,
+            Environment environment,
+            Optional<Leader.Listener> events) {
         String role = role(environment);
-        Duration ttl = LocksAutoConfiguration.ttl(environment);
-        return new LeaderLifecycle(
-                new Leader(store, role, ttl, events.orElse((leader, leads) -> {})),
-                binder.bind("concord.leader.enabled", Boolean.class).orElse(false),
-                binder.bind("concord.leader.only-when-ready", Boolean.class).orElse(false));
+        var leader =
+                new Leader(
+                        store,
+                        role.isBlank() ? UNNAMED : role,
+                        LocksAutoConfiguration.ttl(environment),
+                        events.orElse((it, leads) -> {}));
+        Runnable check =
+                () -> {
+                    LockRefusal.check(store);
+                    if (role.isBlank() && isShared(members, environment)) {
+                        throw new ConcordException.InvalidRequest(NEEDS_NAME);
+                    }
+                };
+        var lifecycle =
+                new LeaderLifecycle(
+                        leader,
+                        check,
+                        MemberProperties.isOn(environment, "leader.only-when-ready"));
+        if (MemberProperties.isOn(environment, "leader.enabled")) {
+            lifecycle.needed();
+        }
+        return lifecycle;
+    }
+
+    /// Whether other applications may campaign in the same store.
+    private static boolean isShared(ObjectProvider<Concord> members, Environment environment) {
+        Concord member = members.getIfUnique();
+        return member == null
+                ? !MemberProperties.isTest(environment)
+                : !ClusterSettings.isStandalone(member.settings())
+                        && !MemberProperties.isThrowaway(environment);
     }
 
     /// Resolves the election's name. A placeholder in it gets its value from the store only if the

@@ -11,13 +11,15 @@ final class LeaderLifecycle
         implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>> {
 
     private final Leader leader;
+    private final Runnable check;
     private final boolean onlyWhenReady;
     private boolean needed;
     private boolean running;
 
-    LeaderLifecycle(Leader leader, boolean needed, boolean onlyWhenReady) {
+    /// @param check throws if the application must not campaign
+    LeaderLifecycle(Leader leader, Runnable check, boolean onlyWhenReady) {
         this.leader = leader;
-        this.needed = needed;
+        this.check = check;
         this.onlyWhenReady = onlyWhenReady;
         // Spring Boot refuses traffic until the application's runners have returned.
         leader.setReady(!onlyWhenReady);
@@ -37,6 +39,7 @@ final class LeaderLifecycle
 
     /// Returns the leader, which campaigns from now on.
     synchronized Leader needed() {
+        check.run();
         needed = true;
         if (running) {
             leader.join();

@@ -3,17 +3,23 @@ package concord.spring;
 import concord.core.Store;
 import java.time.Duration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
-/// Auto-configures distributed locks for Spring Integration and ShedLock.
+/// Auto-configures distributed locks for Spring Integration and ShedLock. Their beans are lazy,
+/// since a standalone member refuses them, and an application may have those libraries for
+/// something else.
 @AutoConfiguration(after = MemberAutoConfiguration.class)
 public class LocksAutoConfiguration {
 
@@ -23,6 +29,11 @@ public class LocksAutoConfiguration {
 
     /// Called by Spring.
     public LocksAutoConfiguration() {}
+
+    @Bean
+    static PrivateLocks concordPrivateLocks(Environment environment) {
+        return new PrivateLocks(environment);
+    }
 
     static Duration ttl(Environment environment) {
         return Binder.get(environment)
@@ -35,6 +46,7 @@ public class LocksAutoConfiguration {
     static class OfIntegration {
 
         @Bean
+        @Lazy
         @ConditionalOnMissingBean(LockRegistry.class)
         StoreLockRegistry concordLockRegistry(Store store, Environment environment) {
             return new StoreLockRegistry(store, ttl(environment));
@@ -48,6 +60,7 @@ public class LocksAutoConfiguration {
     static class OfIntegration6 {
 
         @Bean
+        @Lazy
         @ConditionalOnMissingBean
         @SuppressWarnings({"rawtypes", "UnnecessaryMethodReference"})
         LockRegistry concordLockRegistry(Store store, Environment environment) {
@@ -60,9 +73,18 @@ public class LocksAutoConfiguration {
     static class OfShedLock {
 
         @Bean
+        @Lazy
         @ConditionalOnMissingBean(LockProvider.class)
         StoreLockProvider concordLockProvider(Store store) {
             return new StoreLockProvider(store);
+        }
+
+        /// ShedLock asks for its provider at the first job, but a refusal should end the start.
+        @Bean
+        @ConditionalOnBean(
+                type = "net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor")
+        SmartInitializingSingleton concordEagerLockProvider(ListableBeanFactory beans) {
+            return () -> beans.getBeansOfType(StoreLockProvider.class);
         }
     }
 }

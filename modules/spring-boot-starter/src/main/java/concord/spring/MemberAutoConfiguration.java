@@ -31,17 +31,11 @@ public class MemberAutoConfiguration {
     public MemberAutoConfiguration() {}
 
     @Bean
-    PrivateLocks concordPrivateLocks() {
-        return new PrivateLocks();
-    }
-
-    @Bean
     @ConditionalOnMissingBean
     Concord concord(
             Environment environment,
             ObjectProvider<Observer> observers,
             Optional<MemberDiscovery> discovery,
-            PrivateLocks locks,
             Optional<EarlyStore> early) {
         if (AotDetector.useGeneratedArtifacts() && OnClientProperties.areSet(environment)) {
             throw new ConcordException.InvalidRequest(
@@ -49,11 +43,7 @@ public class MemberAutoConfiguration {
                             + " set concord.client.endpoints in the build too, to any URL");
         }
         Settings settings = MemberProperties.of(environment);
-        List<Observer> all =
-                Stream.concat(
-                                observers.orderedStream(),
-                                locks.observer(environment, settings).stream())
-                        .toList();
+        List<Observer> all = observers.orderedStream().toList();
         return early.map(it -> it.member(all))
                 .orElseGet(() -> MemberProperties.open(environment, settings, all, discovery));
     }

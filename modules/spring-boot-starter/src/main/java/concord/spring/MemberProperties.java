@@ -100,13 +100,22 @@ final class MemberProperties {
     /// Whether this is a test context in which no property says where the member runs. Spring keeps
     /// several test contexts open, and they cannot share the default directory.
     static boolean isTestDefault(Environment environment, Settings settings) {
-        return environment instanceof ConfigurableEnvironment it
-                && it.getPropertySources().contains(TEST_CONTEXT)
+        return isTest(environment)
                 && !Binder.get(environment)
                         .bind(name("in-memory"), Bindable.of(Boolean.class))
                         .isBound()
                 && !settings.isSet(Settings.DATA_DIR)
                 && ClusterSettings.isStandalone(settings);
+    }
+
+    static boolean isTest(Environment environment) {
+        return environment instanceof ConfigurableEnvironment it
+                && it.getPropertySources().contains(TEST_CONTEXT);
+    }
+
+    /// Whether this run is for development, a test or training, and so has no other instances.
+    static boolean isThrowaway(Environment environment) {
+        return isOn(environment, "in-memory") || isTest(environment) || isTrainingRun();
     }
 
     /// Test contexts cannot share a fixed port either.

@@ -1,77 +1,75 @@
 package concord.spring;
 
 import concord.core.ClusterSettings;
-import concord.core.Key;
-import concord.core.Settings;
-import concord.core.recipe.Claim;
-import concord.core.spi.Observer;
-import concord.core.spi.OperationCall;
-import concord.core.spi.OperationKind;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import concord.core.Concord;
+import concord.core.recipe.LockRefusal;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
 
-/// Notices that a standalone member hands out locks. They exclude nothing in another instance of
-/// the application, which has a store of its own.
-final class PrivateLocks {
+/// Refuses the locks and elections of a standalone member, unless the application has asked for
+/// one. They would exclude nothing in another instance, which has a store of its own.
+final class PrivateLocks implements BeanPostProcessor, PriorityOrdered {
 
-    static final String SINGLE_INSTANCE = "concord.single-instance";
+    private static final String CAUSE =
+            "The application uses a leader or a lock, but this instance has a store of its own."
+                    + " A second instance would lead too, and get the same locks.";
 
-    private static final String ADVICE =
-            "This instance takes locks in a store of its own, so a second instance would get the"
-                    + " same locks, lead too, and run the same jobs. Form a cluster"
-                    + " (concord.cluster.*, and a new concord.data.dir on each instance, since"
-                    + " stores that have run alone never merge), connect to servers"
-                    + " (concord.client.endpoints), or set "
-                    + SINGLE_INSTANCE
-                    + "=true if only one instance ever runs.";
+    private static final String CURE =
+            """
+            Set one of these properties:
+              concord.in-memory=true             # for development; the data ends with the process
+              concord.single-instance=true       # if only one instance ever runs
+              concord.client.endpoints=URL,URL   # to use separate servers
+              concord.cluster.members=a@HOST:7000,b@HOST:7000,c@HOST:7000   # to form a cluster
+            For a cluster, see docs/spring-boot.md. Give each instance a new concord.data.dir, \
+            since stores that have run alone never merge.\
+            """;
 
-    private static final List<byte[]> PREFIXES =
-            Stream.of(Claim.Kind.values())
-                    .map(Claim.Kind::prefix)
-                    .distinct()
-                    .map(prefix -> Key.of(prefix).bytes())
-                    .toList();
+    private final Environment environment;
 
-    private final AtomicBoolean seen = new AtomicBoolean();
-
-    /// The warning, once a lock was taken.
-    Optional<String> warning() {
-        return seen.get() ? Optional.of(ADVICE) : Optional.empty();
+    PrivateLocks(Environment environment) {
+        this.environment = environment;
     }
 
-    /// The observer for a member with these properties, if it needs one.
-    Optional<Observer> observer(Environment environment, Settings settings) {
-        boolean isPrivate =
-                MemberProperties.isOn(environment, "in-memory")
-                        || ClusterSettings.isStandalone(settings);
-        return !isPrivate
-                        || MemberProperties.isOn(environment, "single-instance")
-                        || MemberProperties.isTestDefault(environment, settings)
-                ? Optional.empty()
-                : Optional.of(new Puts());
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
     }
 
-    private final class Puts implements OperationListener {
-
-        @Override
-        public boolean hears(OperationKind kind) {
-            return kind == OperationKind.KV_PUT;
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Concord member
+                && ClusterSettings.isStandalone(member.settings())
+                && !MemberProperties.isOn(environment, "single-instance")
+                && !MemberProperties.isThrowaway(environment)) {
+            LockRefusal.set(member.store(), Refused::new);
         }
+        return bean;
+    }
+
+    private static final class Refused extends IllegalStateException {
+
+        private static final long serialVersionUID = 1;
+
+        Refused() {
+            super(CAUSE + "\n" + CURE);
+        }
+    }
+
+    /// Ends the log of a failed start with the cure, in place of a stack trace.
+    static final class Analyzer extends AbstractFailureAnalyzer<Refused> {
 
         @Override
-        public Observation begin(OperationCall call) {
-            if (!seen.get()
-                    && call.subject()
-                            .key()
-                            .filter(key -> PREFIXES.stream().anyMatch(key::startsWith))
-                            .isPresent()
-                    && seen.compareAndSet(false, true)) {
-                System.getLogger("concord").log(System.Logger.Level.WARNING, ADVICE);
-            }
-            return Observation.NONE;
+        protected FailureAnalysis analyze(Throwable failure, Refused refused) {
+            BeanCreationException user = findCause(failure, BeanCreationException.class);
+            return new FailureAnalysis(
+                    user == null ? CAUSE : CAUSE + " See the bean '" + user.getBeanName() + "'.",
+                    CURE,
+                    refused);
         }
     }
 }

@@ -25,9 +25,6 @@ record StoreHealth(boolean isUp, Map<String, Object> details) {
         Optional.ofNullable(beans.getBeanProvider(LeaderLifecycle.class).getIfAvailable())
                 .flatMap(it -> it.leader().problem())
                 .ifPresent(why -> details.put("notCampaigning", why));
-        beans.getBeanProvider(PrivateLocks.class)
-                .ifAvailable(
-                        it -> it.warning().ifPresent(warning -> details.put("warning", warning)));
         Optional.ofNullable(beans.getBeanProvider(Concord.class).getIfAvailable())
                 .map(Concord::alarms)
                 .filter(it -> !it.isEmpty())

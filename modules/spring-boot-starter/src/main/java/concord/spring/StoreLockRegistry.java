@@ -2,6 +2,7 @@ package concord.spring;
 
 import concord.core.Store;
 import concord.core.recipe.FencedLock;
+import concord.core.recipe.LockRefusal;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ public final class StoreLockRegistry implements LockRegistry<Lock> {
     ///
     /// @param ttl how long a lock stays held after the holder's process dies
     public StoreLockRegistry(Store store, Duration ttl) {
+        LockRefusal.check(store);
         this.store = store;
         this.ttl = ttl;
     }

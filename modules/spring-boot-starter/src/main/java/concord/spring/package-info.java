@@ -21,9 +21,10 @@
 /// - `spring.config.import=concord:` reads properties from the keys under `config/`, and follows
 ///   their changes.
 ///
-/// **By default each instance has a standalone member, and so gets every lock.** Form a cluster
-/// with the properties `concord.cluster.*`, or use servers with `concord.client.endpoints`. The
-/// start of the application blocks until a new cluster has formed.
+/// By default each instance has a standalone member, which refuses locks and elections. Form a
+/// cluster with the properties `concord.cluster.*`, use servers with `concord.client.endpoints`, or
+/// set `concord.single-instance`. The start of the application blocks until a new cluster has
+/// formed.
 ///
 /// @since 0.1.0
 @NullMarked

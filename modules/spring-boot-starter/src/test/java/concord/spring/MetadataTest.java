@@ -133,7 +133,7 @@ class MetadataTest {
                 all,
                 "concord.single-instance",
                 flag,
-                "Declares that only one instance ever runs, so that a standalone member may hand out locks without a warning.",
+                "Declares that only one instance ever runs, so that a standalone member may hand out locks and elect a leader.",
                 "false");
         add(
                 all,

@@ -57,7 +57,9 @@ class SchedulerLockTest {
 
     @Test
     void anInterruptedJobReleasesItsLock() {
-        var context = applications.start("concord.data.dir=" + directory, Job.class);
+        var context =
+                applications.start(
+                        "concord.single-instance=true concord.data.dir=" + directory, Job.class);
         Store store = context.getBean(Store.class);
         context.getBean(Job.class)
                 .run(() -> {

@@ -1,6 +1,5 @@
 package concord.spring;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +73,6 @@ class TestContextTest {
         for (Class<?> test : List.of(Plain.class, Importing.class, Serving.class)) {
             ApplicationContext context = open(test);
             Await.until("the leader", context.getBean(Leader.class)::isLeader);
-            assertEquals(Optional.empty(), context.getBean(PrivateLocks.class).warning());
         }
         assertFalse(Files.exists(Path.of("data")));
         assertFalse(log.getAll().contains("Concord listens"));
@@ -92,7 +89,7 @@ class TestContextTest {
         open(OnFreePort.class);
         assertTrue(log.getAll().contains("Concord listens"));
         DIRECTORY.set(directory.resolve("store"));
-        open(Placed.class);
+        Await.until("the leader", open(Placed.class).getBean(Leader.class)::isLeader);
         assertTrue(Files.isDirectory(directory.resolve("store")));
     }
 

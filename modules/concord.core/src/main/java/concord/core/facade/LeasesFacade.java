@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Leases on top of a handler.
-record LeasesFacade(Handler handler, Context context) implements Leases {
+public record LeasesFacade(Handler handler, Context context) implements Leases {
 
     @Override
     public Lease grant(Duration ttl) {

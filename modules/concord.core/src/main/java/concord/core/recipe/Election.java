@@ -36,6 +36,7 @@ public final class Election {
     /// @param name the name; its keys are stored under `elections/NAME/`
     /// @param ttl how long a dead leader retains leadership
     public Election(Store store, String name, Duration ttl) {
+        LockRefusal.check(store);
         this.store = store;
         this.queue = QueueEntry.Queue.of(Claim.Kind.ELECTION, name, 1);
         this.ttl = ttl;

@@ -68,6 +68,7 @@ public final class Lock implements ReleasedLock {
     }
 
     private Lock(Store store, String name, Duration ttl, String holder) {
+        LockRefusal.check(store);
         this.store = store;
         this.queue = QueueEntry.Queue.of(Claim.Kind.LOCK, name, 1);
         this.ttl = ttl;

@@ -36,6 +36,7 @@ public final class ReadWriteLock {
     /// @param name the name; its keys are stored under `rwlocks/NAME/`
     /// @param ttl how long the lock stays held after a holder's process dies
     public ReadWriteLock(Store store, String name, Duration ttl) {
+        LockRefusal.check(store);
         this.store = store;
         this.name = name;
         this.ttl = ttl;

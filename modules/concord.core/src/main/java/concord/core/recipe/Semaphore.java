@@ -35,6 +35,7 @@ public final class Semaphore {
             throw new ConcordException.InvalidRequest(
                     "permits is " + permits + "; it must be at least 1");
         }
+        LockRefusal.check(store);
         this.store = store;
         this.queue = QueueEntry.Queue.of(Claim.Kind.SEMAPHORE, name, permits);
         this.ttl = ttl;
