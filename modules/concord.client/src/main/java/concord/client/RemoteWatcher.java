@@ -43,6 +43,9 @@ final class RemoteWatcher implements Watcher {
 
     private static final long LONGEST_SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /// An interruption up to this long is an ordinary move to another server.
+    private static final long MOVE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Calls calls;
     private final WatchRequest wanted;
     private volatile boolean closed;
@@ -65,6 +68,12 @@ final class RemoteWatcher implements Watcher {
 
     /// The attempts to resume since the last stream that has had a message.
     private Operation resuming = resumption();
+
+    /// Why the last stream that has had a message broke; null while the watch has such a stream.
+    private @Nullable String interruption;
+
+    private long interruptedNanos;
+    private boolean hasWarned;
 
     /// The revision to resume from. The number of buffered changes is the position within it.
     private long revision;
@@ -149,6 +158,13 @@ final class RemoteWatcher implements Watcher {
         return revision - 1;
     }
 
+    @Override
+    public Optional<String> problem() {
+        return Optional.ofNullable(interruption)
+                .filter(why -> System.nanoTime() - interruptedNanos > MOVE_NANOS)
+                .map(why -> "no server at " + calls.connections() + " resumes the watch: " + why);
+    }
+
     private void check() {
         if (closed) {
             throw new ConcordException.Unavailable("the watcher is closed");
@@ -225,6 +241,8 @@ final class RemoteWatcher implements Watcher {
         if (!answered) {
             answered = true;
             misses = 0;
+            interruption = null;
+            hasWarned = false;
             silenceNanos = TimeUnit.MILLISECONDS.toNanos(2L * message.getHeartbeatMillis());
             from.exchange().attempt().idle();
         } else {
@@ -259,15 +277,17 @@ final class RemoteWatcher implements Watcher {
         broken.exchange().failed(why);
         if (answered) {
             resuming = resumption();
+            interruption = Failures.message(why.getStatus());
+            interruptedNanos = System.nanoTime();
             LOG.log(
                     Level.DEBUG,
-                    () ->
-                            "resuming an interrupted watch from revision "
-                                    + revision
-                                    + ": "
-                                    + Failures.message(why.getStatus()));
+                    "resuming an interrupted watch from revision " + revision + ": " + interruption);
         } else {
             misses += broken.exchange().attempt().link().isRetired() ? 1 : 0;
+            if (!hasWarned && problem().isPresent()) {
+                hasWarned = true;
+                LOG.log(Level.WARNING, "Changes are delayed, because " + problem().get());
+            }
         }
     }
 

@@ -1,5 +1,8 @@
 package concord.client;
 
+import static concord.proto.v1.Consistency.CONSISTENCY_EVENTUAL;
+import concord.core.Consistency;
+import concord.core.ConcordException;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -140,7 +143,7 @@ class CutOffTest {
     }
 
     @Test
-    void aPlainWatchEndsOnlyIfItRequiresALeader() throws Exception {
+    void onlyAnEventualWatchStaysOpen() throws Exception {
         URI server = URI.create(cutOff.address());
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(server.getHost(), server.getPort())
@@ -149,31 +152,65 @@ class CutOffTest {
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try {
             var watches = WatchGrpc.newBlockingStub(channel);
-            Iterator<WatchResponse> patient = watches.watch(WatchRequest.getDefaultInstance());
+            Store store = cluster.member(victim).store();
+            Watcher embedded = store.watch(Watch.all());
+            Watcher eventual = store.reading(Consistency.EVENTUAL).watch(Watch.all());
+            Iterator<WatchResponse> plain = watches.watch(WatchRequest.getDefaultInstance());
+            Iterator<WatchResponse> patient =
+                    watches.watch(WatchRequest.newBuilder().setConsistency(CONSISTENCY_EVENTUAL).build());
             Iterator<WatchResponse> strict =
                     watches.watch(WatchRequest.newBuilder().setRequireLeader(true).build());
-            Iterator<String> patientEvents = events(http, "");
+            Iterator<String> plainEvents = events(http, "");
+            Iterator<String> patientEvents = events(http, "?require_leader=false");
             Iterator<String> strictEvents = events(http, "?require_leader=true");
+            plain.next();
             assertEquals(0, patient.next().getHeartbeatMillis());
             assertEquals(2000, strict.next().getHeartbeatMillis());
             assertEquals(0, strict.next().getEventsCount(), "a heartbeat");
 
             cluster.network().isolate(victim);
 
-            var end =
-                    assertThrows(
-                            StatusRuntimeException.class, () -> strict.forEachRemaining(_ -> {}));
-            assertEquals(Status.Code.UNAVAILABLE, end.getStatus().getCode());
-            assertTrue(end.toString().contains("resume it at another member"), end::toString);
+            assertThrows(ConcordException.Unavailable.class, () -> embedded.poll(PATIENCE));
+            for (Iterator<WatchResponse> stream : List.of(strict, plain)) {
+                var end = assertThrows(StatusRuntimeException.class, () -> stream.forEachRemaining(_ -> {}));
+                assertEquals(Status.Code.UNAVAILABLE, end.getStatus().getCode());
+                assertTrue(end.toString().contains("resume it at another member"), end::toString);
+            }
             assertEquals("event: unavailable", nextEvent(strictEvents));
+            assertEquals("event: unavailable", nextEvent(plainEvents));
 
             cluster.network().heal();
             leader.store().timeout(PATIENCE).put("key", Value.of(1));
             assertEquals("event: put", nextEvent(patientEvents));
             assertFalse(patient.next().getEventsList().isEmpty());
+            assertTrue(eventual.poll(PATIENCE).isPresent());
         } finally {
             channel.shutdownNow();
             http.shutdownNow();
+        }
+    }
+
+    @Test
+    void aWatchOutlastsAnElection() {
+        Store store = cluster.member(victim).store().timeout(PATIENCE);
+        try (Watcher watcher = store.watch(Watch.all())) {
+            cluster.network().isolate(leader.status().node());
+            Await.until("a new leader", () -> cluster.member(victim).status().leader().filter(it -> !it.equals(leader.status().node())).isPresent());
+            store.put("key", 1);
+            assertTrue(watcher.poll(PATIENCE).isPresent());
+        }
+    }
+
+    @Test
+    void aClientThatHasNoOtherMemberTellsItsProblemAndResumes() {
+        try (Client client = Client.connect(cutOff.address());
+                Watcher watcher = client.store().timeout(PATIENCE).watch(Watch.all())) {
+            cluster.network().isolate(victim);
+            Await.until("a problem", () -> watcher.poll(Duration.ofMillis(100)).isEmpty() && watcher.problem().isPresent());
+            leader.store().timeout(PATIENCE).put("key", 1);
+            cluster.network().heal();
+            assertTrue(watcher.poll(PATIENCE).isPresent());
+            assertTrue(watcher.problem().isEmpty());
         }
     }
 

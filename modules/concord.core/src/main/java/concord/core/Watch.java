@@ -67,15 +67,30 @@ public record Watch(
     }
 
     /// Returns a copy that delivers only the given types of change.
+    ///
+    /// @throws ConcordException.InvalidRequest if the types are already limited
     public Watch only(Change.Type first, Change.Type... more) {
+        if (types.size() < Change.Type.values().length) {
+            throw new ConcordException.InvalidRequest(
+                    "the watch is already limited to "
+                            + EnumSet.copyOf(types)
+                            + "; pass all types to one call of only");
+        }
         return new Watch(range, EnumSet.of(first, more), pattern, from);
     }
 
     /// Returns a copy that matches only keys in which an RE2 regular expression is found. Matching
     /// takes linear time; keys that are not valid UTF-8 never match.
     ///
-    /// @throws ConcordException.InvalidRequest if the expression is invalid
+    /// @throws ConcordException.InvalidRequest if the expression is invalid, or the watch already
+    ///   has one
     public Watch pattern(String regularExpression) {
+        if (pattern.isPresent()) {
+            throw new ConcordException.InvalidRequest(
+                    "the watch already has the pattern '"
+                            + pattern.get()
+                            + "'; combine both in one expression");
+        }
         return new Watch(range, types, Optional.of(regularExpression), from);
     }
 

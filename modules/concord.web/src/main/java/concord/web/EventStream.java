@@ -58,9 +58,7 @@ final class EventStream {
                 ended(out, "refused", e, 0);
                 return;
             } catch (ConcordException.Unavailable e) {
-                if (leader.isPresent()) {
-                    ended(out, "unavailable", e, 0);
-                }
+                ended(out, "unavailable", e, 0);
                 return; // the client will reconnect
             }
             if (changes.isPresent()) {

@@ -1,5 +1,6 @@
 package concord.web;
 
+import concord.core.Consistency;
 import static concord.web.RequestResolver.CONSISTENCY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -89,10 +90,13 @@ final class WatchRoutes {
         if (pattern.isPresent()) {
             watch = watch.pattern(pattern.get());
         }
+        boolean requiresLeader = exchange.query().flag(REQUIRE_LEADER);
         Optional<LeaderCheck> leader =
-                exchange.query().flag(REQUIRE_LEADER)
-                        ? Optional.of(new LeaderCheck(concord))
-                        : Optional.empty();
+                requiresLeader ? Optional.of(new LeaderCheck(concord)) : Optional.empty();
+        if (!requiresLeader && exchange.query().text(REQUIRE_LEADER).isPresent()) {
+            store.watch(watch).close(); // an eventual watch accepts a start in another history
+            store = store.reading(Consistency.EVENTUAL);
+        }
         Watcher watcher = store.watch(watch);
         EventStream events = new EventStream(watcher, after, exchange.budget().events(), leader);
         return Answer.live(TYPE, watcher, events.greeting(), events::write);

@@ -62,7 +62,9 @@ class EventStreamTest {
                         Optional.empty());
         String greeting = events.greeting();
         events.write(out);
-        return greeting + out.toString(StandardCharsets.UTF_8);
+        String[] parts = out.toString(StandardCharsets.UTF_8).split("event: unavailable\n", -1);
+        assertEquals(2, parts.length);
+        return greeting + parts[0];
     }
 
     @Test

@@ -1,5 +1,9 @@
 package concord.cli.keys;
 
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import concord.core.ConcordException;
+import concord.cli.shell.Terminal;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.shell.Answer;
@@ -32,6 +36,12 @@ public final class WatchCommand {
     private static final String FOR = "--for";
     private static final String PREVIOUS = "--previous";
 
+    /// How often an idle watch is asked for its problem.
+    private static final Duration SLICE = Duration.ofSeconds(1);
+
+    /// The command tells of an outage itself. A logger keeps its level only while it is referenced.
+    private static final Logger CLIENT_LOG = Logger.getLogger("concord.client");
+
     private WatchCommand() {}
 
     public static Command command() {
@@ -51,7 +61,7 @@ public final class WatchCommand {
                 .flag(PREVIOUS, "Also prints the previous value.")
                 .note(
                         "The watch survives server restarts and fails over to other endpoints. Each"
-                                + " change is delivered exactly once, in order. With --output json,"
+                                + " change is delivered exactly once, in order. An outage is reported on stderr, and fails the command if it lasts until the end of --for. With --output json,"
                                 + " prints one object per line.")
                 .example("concord watch --prefix config/")
                 .example("concord watch greeting --count 1")
@@ -60,13 +70,14 @@ public final class WatchCommand {
     }
 
     private static int watch(Call call) throws IOException {
+        CLIENT_LOG.setLevel(Level.OFF);
         OptionalInt count = call.count(COUNT, 1);
         Optional<Duration> time = call.time(FOR);
         long start = System.nanoTime();
         int left = count.orElse(Integer.MAX_VALUE);
         try (Watcher watcher = begin(call, wanted(call))) {
             while (left > 0) {
-                Optional<Changes> next = next(watcher, time, start);
+                Optional<Changes> next = next(call, watcher, time, start);
                 if (next.isEmpty()) {
                     break;
                 }
@@ -91,10 +102,36 @@ public final class WatchCommand {
         return watcher;
     }
 
-    private static Optional<Changes> next(Watcher watcher, Optional<Duration> time, long start) {
-        return time.isEmpty()
-                ? Optional.of(watcher.next())
-                : watcher.poll(time.get().minusNanos(System.nanoTime() - start));
+    /// Waits for changes, and tells of an outage meanwhile.
+    ///
+    /// @return empty when the time is over
+    /// @throws ConcordException.Unavailable if it is over during an outage
+    private static Optional<Changes> next(
+            Call call, Watcher watcher, Optional<Duration> time, long start) {
+        Terminal terminal = call.shell().terminal();
+        Optional<String> before = Optional.empty();
+        while (true) {
+            Optional<Duration> last =
+                    time.map(it -> it.minusNanos(System.nanoTime() - start))
+                            .filter(left -> left.compareTo(SLICE) <= 0);
+            Optional<Changes> changes = watcher.poll(last.orElse(SLICE));
+            Optional<String> problem = watcher.problem();
+            if (problem.isPresent() && last.isPresent()) {
+                throw new ConcordException.Unavailable(
+                        "changes after revision "
+                                + watcher.passed()
+                                + " may be missing, because "
+                                + problem.get());
+            }
+            if (problem.isPresent() != before.isPresent()) {
+                terminal.complain(
+                        problem.map(it -> it + "; still trying").orElse("the watch has resumed"));
+            }
+            if (changes.isPresent() || last.isPresent()) {
+                return changes;
+            }
+            before = problem;
+        }
     }
 
     private static Watch wanted(Call call) {

@@ -93,6 +93,7 @@ public final class LocalMember implements OpenMember {
     private final Logins logins;
     private final Optional<RootToken> rootToken;
     private final Thread readinessLog;
+    private final Thread cutOffCheck;
 
     /// Opens a member.
     ///
@@ -192,6 +193,7 @@ public final class LocalMember implements OpenMember {
         this.readinessLog =
                 new ReadinessLog(node, QueuedLogger.named("concord"))
                         .follow(() -> engine.status().problem().or(observers::fault));
+        this.cutOffCheck = new CutOffCheck(calls, context, watches).start();
     }
 
     /// The member as a caller with a token may use it, observed.
@@ -402,6 +404,7 @@ public final class LocalMember implements OpenMember {
     public void stop() {
         servers.close();
         readinessLog.interrupt();
+        cutOffCheck.interrupt();
         rootToken.ifPresent(RootToken::close);
         schedule.close();
         closeStore();

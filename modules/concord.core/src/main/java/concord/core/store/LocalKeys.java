@@ -201,7 +201,7 @@ final class LocalKeys {
         calls.awaitBarrier(context);
         watch.from().ifPresent(from -> requireNear(from, context));
         calls.engine().requireMemory();
-        return watches.watch(watch);
+        return watches.watch(watch, context.consistency());
     }
 
     /// A resuming watch starts at the next revision at most. A later one comes from another

@@ -1,5 +1,6 @@
 package concord.core.watch;
 
+import concord.core.Consistency;
 import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Key;
@@ -25,6 +26,7 @@ final class Subscription implements SignallingWatcher {
     private final WatchDispatcher dispatcher;
     private final StoreMachine machine;
     private final Watch watch;
+    private final Consistency level;
     private final ChangeFilter filter;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition woken = lock.newCondition();
@@ -41,10 +43,11 @@ final class Subscription implements SignallingWatcher {
 
     private volatile Runnable ready = () -> {};
 
-    Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, long first) {
+    Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, Consistency level, long first) {
         this.dispatcher = dispatcher;
         this.machine = machine;
         this.watch = watch;
+        this.level = level;
         this.filter = ChangeFilter.of(watch);
         this.cursor = first;
     }
@@ -52,6 +55,10 @@ final class Subscription implements SignallingWatcher {
     @Override
     public void onReady(Runnable listener) {
         ready = listener;
+    }
+
+    Consistency level() {
+        return level;
     }
 
     /// Returns the number of unread revisions, or 0 while sleeping.

@@ -1,5 +1,6 @@
 package concord.core.watch;
 
+import concord.core.Consistency;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Range;
@@ -57,14 +58,15 @@ public final class WatchDispatcher implements AutoCloseable {
 
     /// Starts a watch.
     ///
+    /// @param level only an eventual watch stays open while the member is [cut off][#cutOff]
     /// @throws ConcordException.Compacted if its start revision has been compacted
-    public Watcher watch(Watch watch) {
+    public Watcher watch(Watch watch, Consistency level) {
         long oldest = machine.oldestRevision() + 1;
         long first = watch.from().orElse(machine.counts().revision() + 1);
         if (first < oldest) {
             throw new ConcordException.Compacted(first, oldest);
         }
-        Subscription subscription = new Subscription(this, machine, watch, first);
+        Subscription subscription = new Subscription(this, machine, watch, level, first);
         synchronized (this) {
             if (closed) {
                 throw closed();
@@ -96,10 +98,7 @@ public final class WatchDispatcher implements AutoCloseable {
 
     /// Returns the lag of the slowest watcher, in revisions.
     public long lag() {
-        List<Subscription> watchers;
-        synchronized (this) {
-            watchers = all();
-        }
+        List<Subscription> watchers = all();
         long newest = machine.counts().revision();
         return watchers.stream().mapToLong(it -> it.lag(newest)).max().orElse(0);
     }
@@ -216,7 +215,7 @@ public final class WatchDispatcher implements AutoCloseable {
         }
     }
 
-    private List<Subscription> all() {
+    private synchronized List<Subscription> all() {
         List<Subscription> all = new ArrayList<>(others);
         byKey.values().forEach(all::addAll);
         byPrefix.values().forEach(prefixes -> prefixes.values().forEach(all::addAll));
@@ -226,11 +225,20 @@ public final class WatchDispatcher implements AutoCloseable {
     /// Ends the open watches of a member that has stopped, and so has no further changes.
     public void fail(String reason) {
         failed = true;
-        List<Subscription> open;
-        synchronized (this) {
-            open = all();
+        all().forEach(it -> it.end(() -> new ConcordException.Unavailable(reason)));
+    }
+
+    /// Ends the open watches of a member that receives no changes, except for the eventual ones.
+    public void cutOff(String problem) {
+        String reason =
+                "the watch has ended, because this member receives no changes ("
+                        + problem
+                        + "); resume it at another member, or once this one is ready";
+        for (Subscription open : all()) {
+            if (open.level() != Consistency.EVENTUAL) {
+                open.end(() -> new ConcordException.Unavailable(reason));
+            }
         }
-        open.forEach(it -> it.end(() -> new ConcordException.Unavailable(reason)));
     }
 
     /// Whether the member is closed or has failed.

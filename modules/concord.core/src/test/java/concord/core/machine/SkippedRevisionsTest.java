@@ -1,5 +1,6 @@
 package concord.core.machine;
 
+import concord.core.Consistency;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,7 @@ class SkippedRevisionsTest {
     void aWatcherIsCutOffAtOnceHoweverManyRevisionsAreSkipped() throws IOException {
         StoreMachine machine = new StoreMachine();
         try (WatchDispatcher hub = new WatchDispatcher(machine, new VitalThreads((_, _) -> {}))) {
-            Watcher watcher = hub.watch(Watch.all());
+            Watcher watcher = hub.watch(Watch.all(), Consistency.STRONG);
             assertTrue(watcher.poll(Duration.ofMillis(1)).isEmpty());
             machine.restore(new ByteArrayInputStream(image(FAR)));
             var cutOff =
