@@ -201,7 +201,7 @@ public final class Settings {
                     Duration.ZERO,
                     Duration.ZERO,
                     Duration.ofDays(365),
-                    "How often the leader creates a backup and deletes old ones; 0s disables"
+                    "How often the cluster creates a backup and deletes old ones; 0s disables"
                             + " this.");
 
     /// `backup.keep-count`: the number of backups to keep regardless of age.

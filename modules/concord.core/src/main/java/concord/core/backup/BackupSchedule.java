@@ -1,17 +1,14 @@
 package concord.core.backup;
 
 import concord.core.Backup;
-import concord.core.ClusterSettings;
 import concord.core.ConcordException;
 import concord.core.Role;
 import concord.core.Settings;
-import concord.core.log.QueuedLogger;
 import concord.core.machine.StoreMachine;
 import concord.core.spi.Engine;
 import concord.core.spi.Event;
 import concord.core.spi.Surroundings;
 import concord.core.store.Calls;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Runs scheduled backups on the leader: creates one when the newest is older than the interval. A
-/// new leader without a backup creates one immediately. Retention runs before a backup, which may
-/// need the room, and after it. A store that is unwritten or has [lost data][LostData] gets
-/// neither.
+/// new leader without a backup creates one immediately, and a follower [steps in][BackupTurns] for
+/// a leader with other settings. Retention runs before a backup, which may need the room, and after
+/// it. A store that is unwritten or has [lost data][LostData] gets neither.
 public final class BackupSchedule implements AutoCloseable {
 
     /// Bounds each sleep, because clocks jump and leaders change.
@@ -34,6 +31,7 @@ public final class BackupSchedule implements AutoCloseable {
 
     private final LocalBackups backups;
     private final LostData lost;
+    private final BackupTurns turns;
     private final Engine engine;
     private final Settings settings;
     private final Consumer<Event> events;
@@ -56,8 +54,10 @@ public final class BackupSchedule implements AutoCloseable {
         this.events = events;
         this.clock = surroundings.wallClock();
         Duration interval = settings.get(Settings.BACKUP_INTERVAL);
-        if (!interval.isZero()) {
-            prepare();
+        this.turns =
+                new BackupTurns(calls, machine, interval, settings.get(Settings.OPERATION_TIMEOUT));
+        if (!interval.isZero() && lost.isUnwritten()) {
+            quietly(lost::requireNone); // before the first writes can overtake the backups
         }
         this.thread =
                 interval.isZero()
@@ -68,38 +68,25 @@ public final class BackupSchedule implements AutoCloseable {
                                 .start(() -> run(interval));
     }
 
-    private void prepare() {
-        if (settings.get(ClusterSettings.LEAVE_ON_STOP) && backups.isPrivate()) {
-            QueuedLogger.named("concord")
-                    .log(
-                            Level.WARNING,
-                            "The backups are in data.dir ({0}), which cluster.leave-on-stop expects to be"
-                                    + " lost with this instance. Set backup.dir to storage that outlives it.",
-                            settings.get(Settings.DATA_DIR));
-        }
-        if (lost.isUnwritten()) {
-            quietly(lost::requireNone); // before the first writes can overtake the backups
-        }
-    }
-
     private void run(Duration interval) {
         Instant due = Instant.MIN;
-        boolean wasLeader = false;
+        boolean hadTurn = false;
         long retryNanos = System.nanoTime();
         for (long sleep = 0; !isClosedWithin(sleep); sleep = LONGEST_SLEEP_MILLIS) {
             boolean isLeader = engine.status().role() == Role.LEADER;
-            if (isLeader != wasLeader) {
-                wasLeader = isLeader;
+            boolean hasTurn = isLeader || (hasLeader() && turns.isOpen());
+            if (hasTurn != hadTurn) {
+                hadTurn = hasTurn;
                 due = Instant.MIN;
             }
             // A former leader has backups of its own to delete.
-            boolean hasWork = isLeader || (backups.isPrivate() && hasLeader());
+            boolean hasWork = hasTurn || (backups.isPrivate() && hasLeader());
             try {
                 quietly(lost::save);
                 if (hasWork
                         && System.nanoTime() - retryNanos >= 0
                         && !clock.instant().isBefore(due)) {
-                    due = step(interval, isLeader);
+                    due = step(interval, hasTurn, isLeader);
                 }
             } catch (RuntimeException
                     | Error e) { // neither a bug nor a full heap ends the schedule
@@ -110,7 +97,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     /// @return when the next step is due
-    private Instant step(Duration interval, boolean isLeader) {
+    private Instant step(Duration interval, boolean hasTurn, boolean isLeader) {
         lost.requireNone();
         if (lost.isUnwritten()) {
             return Instant.MIN;
@@ -120,9 +107,10 @@ public final class BackupSchedule implements AutoCloseable {
         } catch (ConcordException e) { // a file that cannot be deleted must not prevent a backup
             failed(e);
         }
-        Instant due = (isLeader ? newest() : clock.instant()).plus(interval);
-        if (isLeader && !clock.instant().isBefore(due)) {
+        Instant due = (hasTurn ? newest() : clock.instant()).plus(interval);
+        if (hasTurn && !clock.instant().isBefore(due) && turns.take(isLeader)) {
             due = backups.create().createdAt().plus(interval);
+            turns.done();
             backups.cleanup();
         }
         return due;

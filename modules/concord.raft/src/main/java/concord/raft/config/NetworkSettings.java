@@ -26,6 +26,7 @@ import concord.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -140,6 +141,16 @@ public record NetworkSettings(Settings settings, Optional<MemberList> members, P
             throw new ConcordException.OpenFailed(
                     "cluster.leave-on-stop is on, but nothing would add this member again; set"
                             + " cluster.autopilot too");
+        }
+        Path data = settings.get(Settings.DATA_DIR).toAbsolutePath().normalize();
+        if (settings.get(ClusterSettings.LEAVE_ON_STOP)
+                && !settings.get(Settings.BACKUP_INTERVAL).isZero()
+                && settings.backupDirectory().toAbsolutePath().normalize().startsWith(data)) {
+            throw new ConcordException.OpenFailed(
+                    "the scheduled backups would be in data.dir ("
+                            + data
+                            + "), which cluster.leave-on-stop expects to be lost with this"
+                            + " instance; set backup.dir to storage that outlives it");
         }
     }
 

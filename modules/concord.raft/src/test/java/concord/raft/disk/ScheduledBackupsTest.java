@@ -23,9 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -141,33 +139,30 @@ class ScheduledBackupsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aMemberThatLeavesWarnsOfBackupsInItsDataDirectory(boolean isInside) {
+    @Test
+    void aMemberThatLeavesRefusesBackupsInItsDataDirectory() {
+        Durable leaving =
+                withAutopilot(scheduled("data")).with(ClusterSettings.LEAVE_ON_STOP, true);
+        leaving.open().close();
 
-        AtomicBoolean warned = new AtomicBoolean();
-        Logger logger = Logger.getLogger("concord");
-        logger.setFilter(line -> {
-            if (new SimpleFormatter()
-                    .formatMessage(line)
-                    .startsWith("The backups are in data.dir (" + directory)) {
-                warned.set(true);
-            }
-            return true;
-        });
-        Settings settings =
-                Settings.builder()
-                        .set(Settings.DATA_DIR, directory.resolve("data"))
-                        .set(
-                                Settings.BACKUP_DIR,
-                                directory.resolve(isInside ? "data/kept" : "data-kept"))
-                        .set(Settings.BACKUP_INTERVAL, Duration.ofDays(1))
-                        .set(ClusterSettings.LEAVE_ON_STOP, true)
-                        .build();
-        try (Concord _ = Concord.inMemory(settings)) {
-            Durable.await(() -> warned.get() == isInside); // the opening has flushed the log
-        } finally {
-            logger.setFilter(null);
+        Durable inside = leaving.with(Settings.BACKUP_DIR, directory.resolve("data/kept"));
+        String said = assertThrows(ConcordException.OpenFailed.class, inside::open).toString();
+        assertTrue(said.contains("set backup.dir to storage that outlives it"), said);
+    }
+
+    @Test
+    @Tag("long")
+    void aFollowerStepsInForALeaderWithoutASchedule() {
+        try (TestCluster cluster =
+                TestCluster.of(2)
+                        .electionTimeout(Duration.ofSeconds(1))
+                        .set("n2", "backup.interval", "1s")
+                        .start(directory)) {
+            cluster.awaitLeader().cluster().transfer("n1");
+            cluster.member("n1").store().put("key", Value.of(1));
+
+            Backups backups = cluster.member("n2").backups();
+            Await.until("two backups", () -> backups.list().size() >= 2);
         }
     }
 
