@@ -226,6 +226,26 @@ final class AsyncCalls {
         room.release(bytes(write));
     }
 
+    /// Waits until the writes that all threads have queued have ended, or the time is over.
+    void finishWrites(Budget budget) {
+        List<Backlog> open;
+        lock.lock();
+        try {
+            open = List.copyOf(backlogs.values());
+        } finally {
+            lock.unlock();
+        }
+        try {
+            for (Backlog backlog : open) {
+                if (!backlog.drained.await(budget.leftNanos(), NANOSECONDS)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /// Waits briefly until the calls of a closed client have failed, and completes their futures.
     void close() {
         try {

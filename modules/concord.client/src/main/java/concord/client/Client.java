@@ -40,14 +40,13 @@ import java.util.regex.Pattern;
 /// A client is thread-safe, and one per process is enough. It connects on first use, and moves to
 /// another server when its own fails, falls silent or loses its leader. Reads and writes are then
 /// retried within their timeout. A write takes effect at most once, and never after it has returned
-/// a result or a refusal. Closing the client cancels calls in flight.
+/// a result or a refusal.
 ///
 /// A client stays with the first cluster that answers it. If that is recovered or replaced, calls
 /// fail with [ConcordException.Unavailable], and the program needs a new client.
 ///
 /// Calls block, and throw a [ConcordException] if no server answers within their timeout. **Such a
-/// write may still take effect;** [ConcordException#outcome] says whether it can. Reads can be
-/// stale, as [Store] describes.
+/// write may still take effect;** [ConcordException#outcome] says whether it can.
 ///
 /// @see Store#lock
 /// @see Store#election
@@ -141,9 +140,11 @@ public final class Client implements AutoCloseable {
         return Members.quorum(remote.status());
     }
 
-    /// Closes the connections and cancels calls in flight.
+    /// Gives pending asynchronous writes five seconds to finish, then closes the connections and
+    /// cancels the calls in flight.
     @Override
     public void close() {
+        remote.async().finishWrites(Budget.of(DEFAULT_TIMEOUT));
         connections.close();
         remote.async().close();
         attachments.close();

@@ -281,7 +281,10 @@ final class RemoteWatcher implements Watcher {
             interruptedNanos = System.nanoTime();
             LOG.log(
                     Level.DEBUG,
-                    "resuming an interrupted watch from revision " + revision + ": " + interruption);
+                    "resuming an interrupted watch from revision "
+                            + revision
+                            + ": "
+                            + interruption);
         } else {
             misses += broken.exchange().attempt().link().isRetired() ? 1 : 0;
             if (!hasWarned && problem().isPresent()) {

@@ -1,8 +1,6 @@
 package concord.client;
 
 import static concord.proto.v1.Consistency.CONSISTENCY_EVENTUAL;
-import concord.core.Consistency;
-import concord.core.ConcordException;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Query;
 import concord.core.Range;
 import concord.core.Store;
@@ -157,7 +157,8 @@ class CutOffTest {
             Watcher eventual = store.reading(Consistency.EVENTUAL).watch(Watch.all());
             Iterator<WatchResponse> plain = watches.watch(WatchRequest.getDefaultInstance());
             Iterator<WatchResponse> patient =
-                    watches.watch(WatchRequest.newBuilder().setConsistency(CONSISTENCY_EVENTUAL).build());
+                    watches.watch(
+                            WatchRequest.newBuilder().setConsistency(CONSISTENCY_EVENTUAL).build());
             Iterator<WatchResponse> strict =
                     watches.watch(WatchRequest.newBuilder().setRequireLeader(true).build());
             Iterator<String> plainEvents = events(http, "");
@@ -172,7 +173,10 @@ class CutOffTest {
 
             assertThrows(ConcordException.Unavailable.class, () -> embedded.poll(PATIENCE));
             for (Iterator<WatchResponse> stream : List.of(strict, plain)) {
-                var end = assertThrows(StatusRuntimeException.class, () -> stream.forEachRemaining(_ -> {}));
+                var end =
+                        assertThrows(
+                                StatusRuntimeException.class,
+                                () -> stream.forEachRemaining(_ -> {}));
                 assertEquals(Status.Code.UNAVAILABLE, end.getStatus().getCode());
                 assertTrue(end.toString().contains("resume it at another member"), end::toString);
             }
@@ -195,7 +199,14 @@ class CutOffTest {
         Store store = cluster.member(victim).store().timeout(PATIENCE);
         try (Watcher watcher = store.watch(Watch.all())) {
             cluster.network().isolate(leader.status().node());
-            Await.until("a new leader", () -> cluster.member(victim).status().leader().filter(it -> !it.equals(leader.status().node())).isPresent());
+            Await.until(
+                    "a new leader",
+                    () ->
+                            cluster.member(victim)
+                                    .status()
+                                    .leader()
+                                    .filter(it -> !it.equals(leader.status().node()))
+                                    .isPresent());
             store.put("key", 1);
             assertTrue(watcher.poll(PATIENCE).isPresent());
         }
@@ -206,7 +217,11 @@ class CutOffTest {
         try (Client client = Client.connect(cutOff.address());
                 Watcher watcher = client.store().timeout(PATIENCE).watch(Watch.all())) {
             cluster.network().isolate(victim);
-            Await.until("a problem", () -> watcher.poll(Duration.ofMillis(100)).isEmpty() && watcher.problem().isPresent());
+            Await.until(
+                    "a problem",
+                    () ->
+                            watcher.poll(Duration.ofMillis(100)).isEmpty()
+                                    && watcher.problem().isPresent());
             leader.store().timeout(PATIENCE).put("key", 1);
             cluster.network().heal();
             assertTrue(watcher.poll(PATIENCE).isPresent());

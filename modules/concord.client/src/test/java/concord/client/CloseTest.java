@@ -1,0 +1,26 @@
+package concord.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import concord.core.Concord;
+import concord.core.Range;
+import concord.core.Value;
+import concord.testkit.Served;
+import org.junit.jupiter.api.Test;
+
+class CloseTest {
+
+    @Test
+    void pendingWritesAreFinished() {
+        try (Concord member = Concord.inMemory();
+                Served server = Served.over(member)) {
+            try (Client client = Client.connect(server.address())) {
+                client.status(); // the first connection of a JVM is slow
+                for (int i = 0; i < 100; i++) {
+                    var _ = client.store().async().put("key/" + i, Value.of(i));
+                }
+            }
+            assertEquals(100, member.store().count(Range.all()));
+        }
+    }
+}
