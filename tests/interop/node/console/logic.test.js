@@ -33,6 +33,21 @@ test('CSV keeps text as text and numbers as numbers', () => {
   );
 });
 
+test('an export keeps TTLs and leases', () => {
+  const entries = [
+    {key: 'a', revision: 1, value: '1', ttl: 60},
+    {key: 'b', revision: 2, value: '2', ttl: null, lease: 7},
+  ];
+  assert.equal(
+    toCsv(entries),
+    '"key","revision","ttl","lease","value"\r\n"a",1,60,,1\r\n"b",2,,7,2\r\n',
+  );
+  assert.equal(
+    toJsonLines(entries),
+    '{"key":"a","revision":1,"value":1,"ttl":60}\n{"key":"b","revision":2,"value":2,"lease":7}\n',
+  );
+});
+
 test('a diff contains both texts and keeps their common lines', () => {
   const cases = [
     ['abcabba', 'cbabac', 4],

@@ -25,6 +25,7 @@ import java.util.List;
 /// Routes to run, count, explain and delete by queries.
 final class QueryRoutes {
 
+    private static final String WITH_TTL = "with_ttl";
     private static final String FORM = "{\"prefix\": …, \"where\": …}";
 
     private final RequestResolver resolver;
@@ -35,7 +36,7 @@ final class QueryRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post("/query", this::find, CONSISTENCY, TIMEOUT),
+                Route.post("/query", this::find, WITH_TTL, CONSISTENCY, TIMEOUT),
                 Route.post("/query/count", this::count, CONSISTENCY, TIMEOUT),
                 Route.post("/query/delete", this::delete, TIMEOUT),
                 Route.post("/query/explain", this::explain, CONSISTENCY, TIMEOUT));
@@ -48,7 +49,10 @@ final class QueryRoutes {
         return EntryPage.answer(
                 store.stream(query.limit(limit + 1)),
                 limit,
-                EntryPage.form(exchange, query.keysOnly(), null));
+                EntryPage.form(
+                        exchange,
+                        query.keysOnly(),
+                        exchange.query().flag(WITH_TTL) ? store : null));
     }
 
     private Answer count(Exchange exchange) {

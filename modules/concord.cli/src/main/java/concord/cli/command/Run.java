@@ -7,6 +7,7 @@ import concord.cli.shell.Shell;
 import concord.cli.shell.Terminal;
 import concord.cli.shell.UsageException;
 import concord.core.ConcordException;
+import concord.core.WriteOutcome;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.FileSystemException;
@@ -58,6 +59,15 @@ public final class Run {
     public static int failed(Call call, ConcordException e) {
         tell(call, e, whatToDo(e));
         return ExitCode.FAILED;
+    }
+
+    /// Returns the failure of a command that has already made some of its writes. The outcome of
+    /// its last write is not that of the command.
+    ///
+    /// @param made says how many it has made
+    public static ConcordException afterWrites(String made, ConcordException last) {
+        return ConcordException.reported(last.code(), made + ": " + last.reason(), 0)
+                .withOutcome(WriteOutcome.UNKNOWN);
     }
 
     /// Reports a usage error, and points to the command's help.

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 final class CsvCells {
 
     static final List<String> COLUMNS =
-            List.of("key", "value", "expires_at", "encoding", "key_encoding");
+            List.of("key", "value", "expires_at", "encoding", "key_encoding", "lease");
 
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r].*", Pattern.DOTALL);
     private static final Pattern BOOLEAN = Pattern.compile("true|false", Pattern.CASE_INSENSITIVE);
@@ -50,7 +50,8 @@ final class CsvCells {
                                         () -> Base64.getEncoder().encodeToString(value.bytes())),
                         entry.expiresAt().map(Object::toString).orElse(""),
                         value.isJson() ? "" : text.isPresent() ? TEXT : BASE64,
-                        key.text().isPresent() ? "" : BASE64));
+                        key.text().isPresent() ? "" : BASE64,
+                        entry.lease().isPresent() ? Long.toString(entry.lease().getAsLong()) : ""));
     }
 
     /// Formats cells as a CSV row, without a line terminator.

@@ -2,6 +2,7 @@ package concord.cli.data;
 
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.command.Run;
 import concord.cli.data.etcd.Copy;
 import concord.cli.data.etcd.Follower;
 import concord.cli.data.etcd.Gateway;
@@ -50,9 +51,6 @@ final class EtcdImport {
             Source source = new Source(etcd, range);
             Position start = source.head();
             makeRoom(source);
-            if (!dryRun) {
-                continueAbove(call, start.revision());
-            }
             exitCode.complete(copy(source, start));
             return exitCode.join();
         } finally {
@@ -61,11 +59,11 @@ final class EtcdImport {
     }
 
     /// Keeps etcd's revisions, which its clients hold as fencing tokens and watch positions, from
-    /// repeating. The keys are still worth importing without an admin token or to an older server.
+    /// repeating. The keys are still worth importing without an admin token.
     static void continueAbove(Call call, long revision) throws IOException {
         try {
             var _ = call.client().backups().continueAbove(revision);
-        } catch (ConcordException e) {
+        } catch (ConcordException.Forbidden e) {
             call.shell()
                     .terminal()
                     .complain(
@@ -96,8 +94,12 @@ final class EtcdImport {
         }
     }
 
-    private int copy(Source source, Position start) throws InterruptedException {
-        try (Copy copy = new Copy(source, call.store(), dryRun)) {
+    private int copy(Source source, Position start) throws IOException, InterruptedException {
+        Copy copy = new Copy(source, call.store(), dryRun);
+        try (copy) {
+            if (!dryRun) {
+                continueAbove(call, start.revision());
+            }
             Copy.Loaded loaded;
             try (Progress bar = new Progress(call.shell().terminal(), "import", start.keys())) {
                 loaded = copy.load(start.revision(), bar::at);
@@ -112,10 +114,17 @@ final class EtcdImport {
             }
             return ExitCode.OK;
         } catch (IOException | ConcordException e) {
-            String next =
-                    dryRun ? "" : "\nthe copy may be incomplete; import again with " + REPLACE;
-            call.shell().terminal().complain(e.getMessage() + next);
-            return ExitCode.FAILED;
+            if (dryRun) {
+                throw e;
+            }
+            ConcordException last =
+                    e instanceof ConcordException refusal
+                            ? refusal
+                            : new ConcordException.Unavailable(String.valueOf(e.getMessage()));
+            String made =
+                    "the copy may be incomplete; import again with %s. It failed after %d writes"
+                            .formatted(REPLACE, copy.written());
+            return Run.failed(call, Run.afterWrites(made, last));
         }
     }
 

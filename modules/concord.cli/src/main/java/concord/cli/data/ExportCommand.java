@@ -26,6 +26,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -54,7 +55,7 @@ public final class ExportCommand {
                                 "With --csv, writes raw values that are text as text instead of base64.")
                         .flag(
                                 OBJECT,
-                                "Writes one JSON object, without the prefix and without TTLs.")
+                                "Writes one JSON object, without the prefix. Skips leased keys, and refuses TTLs and raw bytes.")
                         .flag(FORCE, "Overwrites an existing file.")
                         .option(
                                 TO_ETCD,
@@ -168,6 +169,7 @@ public final class ExportCommand {
             Call call, Store store, Range range, Table.Lines out, LongConsumer progress)
             throws IOException {
         long count = 0;
+        AtomicLong leased = new AtomicLong();
         try (Stream<Entry> entries = store.stream(range)) {
             call.dates().refresh(); // an import would drop the keys whose dates are too early
             if (call.flag(CSV)) {
@@ -175,7 +177,17 @@ public final class ExportCommand {
             } else if (call.flag(OBJECT)) {
                 out.line("{");
             }
-            for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
+            // In an object, nothing would keep an import from making a lock permanent.
+            Iterator<Entry> all =
+                    entries.filter(
+                                    entry -> {
+                                        boolean isSkipped =
+                                                call.flag(OBJECT) && entry.lease().isPresent();
+                                        leased.addAndGet(isSkipped ? 1 : 0);
+                                        return !isSkipped;
+                                    })
+                            .iterator();
+            while (all.hasNext()) {
                 String line = line(call, call.dates().of(all.next()));
                 out.line(call.flag(OBJECT) && all.hasNext() ? line + "," : line);
                 progress.accept(++count);
@@ -184,7 +196,10 @@ public final class ExportCommand {
         if (call.flag(OBJECT)) {
             out.line("}");
         }
-        Globs.explainIfNone(call, call.option(PREFIX), count);
+        if (leased.get() > 0) {
+            call.shell().terminal().complain(leased + " keys belong to a lease and were skipped");
+        }
+        Globs.explainIfNone(call, call.option(PREFIX), count + leased.get());
         return count;
     }
 
@@ -199,10 +214,12 @@ public final class ExportCommand {
 
     private static String field(Entry entry, String prefix) throws IOException {
         Optional<String> key = entry.key().text();
-        if (key.isEmpty() || !entry.value().isJson()) {
+        boolean isRaw = key.isEmpty() || !entry.value().isJson();
+        if (isRaw || entry.expiresAt().isPresent()) {
             throw new IOException(
-                    "a plain object cannot hold the raw bytes of '%s'; export without %s"
-                            .formatted(Table.clean(entry.key()), OBJECT));
+                    "a plain object cannot hold the %s of '%s'; export without %s"
+                            .formatted(
+                                    isRaw ? "raw bytes" : "TTL", Table.clean(entry.key()), OBJECT));
         }
         return "  " + Value.of(key.get().substring(prefix.length())) + ": " + entry.value();
     }

@@ -3,6 +3,7 @@ package concord.cli.data;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.command.Input;
+import concord.cli.command.Run;
 import concord.cli.shell.CountedInput;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Progress;
@@ -174,7 +175,15 @@ public final class ImportCommand {
         boolean decodes = options.raw() && survey.isBase64();
         ImportCommand write =
                 new ImportCommand(call, file, decodes ? options.asBase64() : options, true);
-        write.read();
+        try {
+            write.read();
+        } catch (ConcordException e) {
+            boolean hasWritten = write.imported > 0 || survey.etcdRevision() > 0;
+            String made =
+                    "%d entries of %s were imported, and then a write failed"
+                            .formatted(write.imported, file.name());
+            return Run.failed(call, hasWritten ? Run.afterWrites(made, e) : e);
+        }
         return write.report(survey);
     }
 
@@ -308,6 +317,9 @@ public final class ImportCommand {
                                     forms.isEmpty() ? "\n" + FORMATS : ""),
                     e);
         } catch (ConcordException.InvalidRequest | ConcordException.InvalidKey e) {
+            if (writes && imported > 0) {
+                throw e;
+            }
             throw new IOException(
                     "up to line %d of %s: %s\n%s"
                             .formatted(values.line(), file.name(), e.getMessage(), outcome()),

@@ -3,6 +3,7 @@ package concord.cli.keys;
 import com.fasterxml.jackson.core.JsonGenerator;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
+import concord.cli.command.Run;
 import concord.cli.shell.Answer;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Table;
@@ -130,11 +131,17 @@ public final class LocksCommands {
             throw new ConcordException.Forbidden(
                     "cannot tell whether '" + name + "' has such a holder: " + refusal(unreadable));
         }
-        boolean revoked = false;
-        for (Claim claim : meant) {
-            revoked |= claim.revoke(call.store());
+        int revoked = 0;
+        try {
+            for (Claim claim : meant) {
+                revoked += claim.revoke(call.store()) ? 1 : 0;
+            }
+        } catch (ConcordException e) {
+            throw revoked == 0
+                    ? e
+                    : Run.afterWrites(revoked + " of " + meant.size() + " keys were revoked", e);
         }
-        if (!revoked) {
+        if (revoked == 0) {
             throw new ConcordException.NotFound(
                     "'" + name + "' has no such holder now; 'concord locks list' shows them");
         }

@@ -1,17 +1,15 @@
 package concord.cli.keys;
 
-import java.util.logging.Level;
-import java.util.logging.Logger;
-import concord.core.ConcordException;
-import concord.cli.shell.Terminal;
 import concord.cli.command.Call;
 import concord.cli.command.Command;
 import concord.cli.shell.Answer;
 import concord.cli.shell.ExitCode;
 import concord.cli.shell.Table;
+import concord.cli.shell.Terminal;
 import concord.cli.shell.UsageException;
 import concord.core.Change;
 import concord.core.Changes;
+import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Range;
 import concord.core.Watch;
@@ -23,6 +21,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /// `watch`: streams changes, one per line.
 public final class WatchCommand {

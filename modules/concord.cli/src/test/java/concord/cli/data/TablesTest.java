@@ -48,9 +48,9 @@ class TablesTest {
         assertEquals("2 imported", concord.run("import", "t.csv").ok());
         assertEquals(
                 """
-                key,value,expires_at,encoding,key_encoding
-                prices/note,"'=SUM(A1)",,,
-                prices/tea,3.50,,,\
+                key,value,expires_at,encoding,key_encoding,lease
+                prices/note,"'=SUM(A1)",,,,
+                prices/tea,3.50,,,,\
                 """,
                 concord.run("export", "-", "--csv").ok());
         assertEquals(

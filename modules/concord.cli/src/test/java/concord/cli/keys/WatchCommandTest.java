@@ -18,7 +18,7 @@ class WatchCommandTest {
     void anOutageIsReportedAndFailsAWatchThatEndsDuringIt(@TempDir Path directory) {
         try (Commands concord = new Commands(directory, Settings.defaults())) {
             var watch = CompletableFuture.supplyAsync(() -> concord.run("watch", "--for", "8s"));
-            Await.until("the watch", () -> concord.member().vitals().watchers() > 0);
+            Await.until("the watch", () -> concord.member().spi().vitals().watchers() > 0);
             concord.member().close();
 
             String said = watch.join().failed();

@@ -37,6 +37,7 @@ public final class Copy implements AutoCloseable {
     private final List<Operation> batch = new ArrayList<>();
     private int batchBytes;
     private long expired;
+    private long written;
 
     /// The result of [#load].
     ///
@@ -119,14 +120,24 @@ public final class Copy implements AutoCloseable {
 
     void flush() throws IOException {
         if (!dryRun && !batch.isEmpty()) {
-            for (Result result : store.bulk(List.copyOf(batch))) {
-                if (result instanceof Written written && written.outcome() != Outcome.DONE) {
-                    throw new IOException("a key was not written: its lease has ended in Concord");
-                }
+            List<Result> results = store.bulk(List.copyOf(batch));
+            long refused = results.stream().filter(Copy::isRefused).count();
+            written += results.size() - refused;
+            if (refused > 0) {
+                throw new IOException("a key was not written: its lease has ended in Concord");
             }
         }
         batch.clear();
         batchBytes = 0;
+    }
+
+    private static boolean isRefused(Result result) {
+        return result instanceof Written put && put.outcome() != Outcome.DONE;
+    }
+
+    /// Returns the number of puts and deletes that the store has acknowledged.
+    public long written() {
+        return written;
     }
 
     CopiedLeases leases() {

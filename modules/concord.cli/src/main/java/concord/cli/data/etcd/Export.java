@@ -60,6 +60,7 @@ public final class Export {
     private final ArrayNode batch = Gateway.JSON.createArrayNode();
     private int batchBytes;
     private long expired;
+    private long written;
 
     /// @param range all keys, or those with a prefix
     public Export(Gateway etcd, Store store, Range range) {
@@ -85,7 +86,9 @@ public final class Export {
         } catch (IOException | ConcordException e) {
             throw new IOException(
                     e.getMessage()
-                            + "\nthe copy may be incomplete; delete it in etcd, and export again",
+                            + "\nthe copy may be incomplete, after "
+                            + written
+                            + " keys; delete it in etcd, and export again",
                     e);
         }
     }
@@ -172,6 +175,7 @@ public final class Export {
     private void flush() throws IOException, InterruptedException {
         if (!batch.isEmpty()) {
             etcd.call("kv/txn", Gateway.JSON.createObjectNode().set("success", batch));
+            written += batch.size();
         }
         batch.removeAll();
         batchBytes = 0;

@@ -44,18 +44,22 @@ export function toCsv(stored) {
   const labels = ['key', 'key_encoding', 'encoding'].filter(
     name => name === 'key' || entries.some(entry => entry[name]),
   );
+  const numbers = ['revision', 'ttl', 'lease'].filter(
+    name => name === 'revision' || entries.some(entry => entry[name]),
+  );
   const lines = entries.map((entry, at) => [
     ...labels.map(name => textCell(entry[name])),
-    entry.revision,
+    ...numbers.map(name => entry[name]),
     ...columns.map(name => jsonCell(rows[at].get(name))),
   ]);
-  const header = [...labels, 'revision', ...columns].map(textCell);
+  const header = [...labels, ...numbers, ...columns].map(textCell);
   return [header, ...lines].map(cells => `${cells.join(',')}\r\n`).join('');
 }
 
 export function toJsonLines(entries) {
   const line = ({key, key_encoding, encoding, ...json}) => {
-    const exact = Object.entries(json).map(([name, text]) => [name, raw(text)]);
+    const given = Object.entries(json).filter(([, text]) => text !== null);
+    const exact = given.map(([name, text]) => [name, raw(text)]);
     return `${stringify({key, key_encoding, ...Object.fromEntries(exact), encoding})}\n`;
   };
   return entries.map(line).join('');

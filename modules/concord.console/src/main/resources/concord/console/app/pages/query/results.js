@@ -78,7 +78,8 @@ function Export({query}) {
   }
   return html`
     <${Action} label="Export" title="Export all matches" done="Exported"
-      request=${() => post('/query', {limit: ALL, ...query})} run=${run}>
+      request=${() => ({...post('/query', {limit: ALL, ...query}), query: {with_ttl: true}})}
+      run=${run}>
       <${Select} label="Format" name="format" options=${{jsonl: 'JSON lines', csv: 'CSV'}}
         hint="In CSV, text that looks like a formula gets a leading apostrophe." />
       <p>
