@@ -81,8 +81,9 @@ final class Gateway {
             return single(response.getFirst());
         } catch (RefusalException | ConcordException e) {
             Refusal refusal = refusal(e);
+            boolean mayWrite = type == MethodType.UNARY && !rpc.path().equals("kv/range");
             return json(type == MethodType.UNARY ? error(refusal) : streamError(refusal))
-                    .withStatus(status(refusal));
+                    .withStatus(status(refusal, mayWrite));
         }
     }
 
@@ -166,6 +167,16 @@ final class Gateway {
                 .put("message", refusal.message())
                 .put("http_status", Status.create(status(refusal)).reasonPhrase());
         return body;
+    }
+
+    /// HTTP clients repeat any request after a 503, so a write that may have taken effect gets 504.
+    /// etcd's clients read the body, which stays etcd's.
+    static int status(Refusal refusal, boolean mayWrite) {
+        boolean mayHaveWritten =
+                mayWrite
+                        && !refusal.equals(EtcdError.NO_LEADER.exception().refusal())
+                        && !"NOT_APPLIED".equals(refusal.trailers().get("concord-outcome"));
+        return status(refusal) == 503 && mayHaveWritten ? 504 : status(refusal);
     }
 
     private static int status(Refusal refusal) {

@@ -67,14 +67,16 @@ final class KeyRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, TIMEOUT)),
-                Route.get(KEY, this::get, WITH_TTL, REVISION, CONSISTENCY, TIMEOUT),
+                Route.put(KEY, this::put, names(OF_RAW, PutFields.RETURN_PREVIOUS, TIMEOUT))
+                        .conditional(),
+                Route.get(KEY, this::get, WITH_TTL, REVISION, CONSISTENCY, TIMEOUT).conditional(),
                 Route.delete(
-                        KEY,
-                        this::delete,
-                        names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, TIMEOUT)),
+                                KEY,
+                                this::delete,
+                                names(ConditionFields.NAMES, PutFields.RETURN_PREVIOUS, TIMEOUT))
+                        .conditional(),
                 Route.get(KEY + "/ttl", this::ttl, CONSISTENCY, TIMEOUT),
-                Route.post(KEY + "/touch", this::touch, TIMEOUT));
+                Route.post(KEY + "/touch", this::touch, TIMEOUT).conditional());
     }
 
     private static String[] names(Set<String> some, String... more) {

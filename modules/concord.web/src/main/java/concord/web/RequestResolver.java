@@ -8,6 +8,7 @@ import concord.core.Store;
 import concord.json.JsonFields;
 import concord.web.http.Exchange;
 import concord.web.http.Failure;
+import concord.web.http.Route;
 import java.time.Duration;
 import java.util.Set;
 
@@ -16,7 +17,7 @@ import java.util.Set;
 final class RequestResolver {
 
     /// The query parameter for the read consistency.
-    static final String CONSISTENCY = "consistency";
+    static final String CONSISTENCY = Route.CONSISTENCY;
 
     /// The query parameter for the operation timeout.
     static final String TIMEOUT = "timeout";

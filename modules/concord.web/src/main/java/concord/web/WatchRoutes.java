@@ -1,6 +1,5 @@
 package concord.web;
 
-import concord.core.Consistency;
 import static concord.web.RequestResolver.CONSISTENCY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,6 +7,7 @@ import concord.core.Change;
 import concord.core.Changes;
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Key;
 import concord.core.Range;
 import concord.core.Store;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
 import concord.core.Settings;
+import concord.core.WriteOutcome;
 import concord.web.http.Route;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -53,14 +55,27 @@ class FailuresTest {
     @BeforeAll
     static void serveFailures() {
         List<Route> routes =
-                FAILURES.entrySet().stream()
-                        .map(failure ->
-                                Route.get(
-                                        "/" + failure.getKey(),
-                                        _ -> {
-                                            throw failure.getValue().get();
-                                        }))
-                        .toList();
+                new ArrayList<>(
+                        FAILURES.entrySet().stream()
+                                .map(failure ->
+                                        Route.get(
+                                                "/" + failure.getKey(),
+                                                _ -> {
+                                                    throw failure.getValue().get();
+                                                }))
+                                .toList());
+        concord.web.http.Handler failing =
+                exchange -> {
+                    var failure = FAILURES.get(exchange.query().text("as").orElseThrow());
+                    var known = (ConcordException) requireNonNull(failure).get();
+                    throw exchange.query()
+                            .text("outcome")
+                            .map(WriteOutcome::valueOf)
+                            .map(known::withOutcome)
+                            .orElse(known);
+                };
+        routes.add(Route.post("/write", failing, "as", "outcome"));
+        routes.add(Route.post("/read", failing, "as", Route.CONSISTENCY));
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         endpoint = HttpEndpoint.start(settings, routes);
         client = HttpClient.newHttpClient();
@@ -103,6 +118,37 @@ class FailuresTest {
     void sayWhenToTryAgainWhereThatHelps(String failure, boolean retry) throws Exception {
         assertEquals(
                 retry ? List.of("1") : List.of(), get(failure).headers().allValues("Retry-After"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "write?as=Unavailable,504,UNKNOWN",
+        "write?as=Unavailable&outcome=NOT_APPLIED,503,NOT_APPLIED",
+        "write?as=Unavailable&outcome=APPLIED,500,APPLIED",
+        "write?as=Overloaded,429,NOT_APPLIED",
+        "write?as=Overloaded&outcome=UNKNOWN,504,UNKNOWN",
+        "read?as=Unavailable,503,NOT_APPLIED",
+    })
+    void inviteARetryOnlyIfNothingWasWritten(String path, int status, String outcome)
+            throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(endpoint.address() + "/api/v1/" + path));
+        var answer =
+                client.send(
+                        request.POST(HttpRequest.BodyPublishers.noBody()).build(),
+                        BodyHandlers.ofString());
+        assertEquals(status, answer.statusCode());
+        assertTrue(answer.body().contains("\"outcome\":\"" + outcome), answer::body);
+        assertEquals(
+                outcome.equals("NOT_APPLIED"),
+                answer.headers().firstValue("Retry-After").isPresent());
+    }
+
+    @Test
+    void sendTheCallerOfAnUnavailableMemberAway() throws Exception {
+        try (Wire wire = new Wire(endpoint.address())) {
+            wire.send("GET /api/v1/Unavailable HTTP/1.1\nHost: test\n\n");
+            assertEquals("close", wire.receive().headers().get("Connection"));
+        }
     }
 
     @Test

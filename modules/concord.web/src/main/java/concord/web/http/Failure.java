@@ -9,9 +9,10 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 
-/// The content of an error envelope. The code determines the status.
+/// The content of an error envelope. The code and the outcome determine the status.
 ///
 /// @param status the HTTP status
 /// @param code an [ErrorCode] name or an HTTP-specific code
@@ -31,6 +32,9 @@ public record Failure(
         message = Secrets.hidden(message);
     }
 
+    private static final Set<Status> INVITE_A_RETRY =
+            Set.of(Status.TOO_MANY_REQUESTS_429, Status.SERVICE_UNAVAILABLE_503);
+
     /// Long enough for a queue to drain or a leader to be elected.
     private static final Header RETRY_AFTER_A_SECOND =
             HeaderValues.create(HeaderNames.RETRY_AFTER, "1");
@@ -44,19 +48,30 @@ public record Failure(
                     + " response";
 
     /// Converts a store exception.
-    static Failure of(ConcordException e) {
+    ///
+    /// @param mayWrite whether the request can have written anything
+    static Failure of(ConcordException e, boolean mayWrite) {
         ErrorCode code = e.code();
+        WriteOutcome outcome = mayWrite ? e.outcome() : WriteOutcome.NOT_APPLIED;
+        Status status = status(code);
+        // Clients and proxies repeat any request after these statuses, without reading the body.
+        if (INVITE_A_RETRY.contains(status) && outcome != WriteOutcome.NOT_APPLIED) {
+            status =
+                    outcome == WriteOutcome.UNKNOWN
+                            ? Status.GATEWAY_TIMEOUT_504
+                            : Status.INTERNAL_SERVER_ERROR_500;
+        }
         return new Failure(
-                status(code),
+                status,
                 code.name(),
                 code == ErrorCode.INTERNAL ? NO_DETAILS : e.getMessage(),
-                e.outcome(),
-                headers(code));
+                outcome,
+                headers(status));
     }
 
     /// An internal error. The details are only logged.
     static Failure internal() {
-        return of(new ConcordException.Internal(NO_DETAILS, null));
+        return of(new ConcordException.Internal(NO_DETAILS, null), true);
     }
 
     /// An unknown path or key.
@@ -151,11 +166,10 @@ public record Failure(
         };
     }
 
-    private static List<Header> headers(ErrorCode code) {
-        return switch (code) {
-            case OVERLOADED, CLUSTER_UNAVAILABLE -> List.of(RETRY_AFTER_A_SECOND);
-            case UNAUTHORIZED -> List.of(BEARER);
-            default -> List.of();
-        };
+    private static List<Header> headers(Status status) {
+        if (INVITE_A_RETRY.contains(status)) {
+            return List.of(RETRY_AFTER_A_SECOND);
+        }
+        return status.equals(Status.UNAUTHORIZED_401) ? List.of(BEARER) : List.of();
     }
 }

@@ -6,7 +6,8 @@ import concord.core.Consistency;
 import java.time.Duration;
 
 /// Ends a watch with `require_leader` once its member has stopped receiving changes. It is quicker
-/// than the check that the store makes for all watches, since its caller can move to another member.
+/// than the check that the store makes for all watches, since its caller can move to another
+/// member.
 public final class LeaderCheck {
 
     /// The interval of the checks, and of the heartbeats of an idle watch that has passed them.

@@ -14,18 +14,23 @@ import java.util.stream.Stream;
 /// @param parameters the allowed query parameters; others are rejected
 /// @param handler handles requests
 /// @param authenticator authenticates callers; if absent, the route is public
+/// @param isConditional whether the handler evaluates `If-Match` and `If-None-Match`
 public record Route(
         Method method,
         PathTemplate path,
         Set<String> parameters,
         Handler handler,
-        Optional<Authenticator> authenticator) {
+        Optional<Authenticator> authenticator,
+        boolean isConditional) {
 
     /// The prefix of all API paths. Operator pages are outside it.
     public static final String PREFIX = "/api/v1";
 
     /// As a parameter, allows all names, and joins the values of a repeated one with commas.
     public static final String ANY_PARAMETER = "*";
+
+    /// The parameter with the consistency level, which only reads take.
+    public static final String CONSISTENCY = "consistency";
 
     /// Whether a path is that of a health check, of Concord's API or of etcd's.
     static boolean isHealth(String path) {
@@ -67,7 +72,8 @@ public record Route(
     ///
     /// @param path the full path
     public static Route action(String path, Handler handler) {
-        return new Route(Method.POST, PathTemplate.of(path), Set.of(), handler, Optional.empty());
+        return new Route(
+                Method.POST, PathTemplate.of(path), Set.of(), handler, Optional.empty(), false);
     }
 
     /// Creates a `GET` route outside the API.
@@ -75,7 +81,12 @@ public record Route(
     /// @param path the full path
     public static Route page(String path, Handler handler, String... parameters) {
         return new Route(
-                Method.GET, PathTemplate.of(path), Set.of(parameters), handler, Optional.empty());
+                Method.GET,
+                PathTemplate.of(path),
+                Set.of(parameters),
+                handler,
+                Optional.empty(),
+                false);
     }
 
     private static Route of(Method method, String path, Handler handler, String... parameters) {
@@ -84,12 +95,23 @@ public record Route(
                 PathTemplate.of(PREFIX + path),
                 Set.of(parameters),
                 handler,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /// Returns an authenticated copy of this route, whose handler can use [Exchange#access].
     public Route behind(Authenticator way) {
-        return new Route(method, path, parameters, handler, Optional.of(way));
+        return new Route(method, path, parameters, handler, Optional.of(way), isConditional);
+    }
+
+    /// Returns a copy for a handler that evaluates `If-Match` and `If-None-Match`.
+    public Route conditional() {
+        return new Route(method, path, parameters, handler, authenticator, true);
+    }
+
+    /// Whether the route changes nothing. A `POST` is a read if it takes a consistency level.
+    boolean onlyReads() {
+        return method.equals(Method.GET) || parameters.contains(CONSISTENCY);
     }
 
     boolean answers(Method asked) {

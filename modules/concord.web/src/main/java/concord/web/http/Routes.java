@@ -203,6 +203,8 @@ public final class Routes {
         if (isHttp2(request)) {
             answer = answer.asOneOfMany();
         } else if (closing
+                // The caller's next connection may lead to a member that can serve.
+                || answer.status().equals(Status.SERVICE_UNAVAILABLE_503)
                 || (unread && answer.body() instanceof Body.Live)
                 || ConnectionLimiter.exceeded() > 0
                 || asksToClose(request)
@@ -266,7 +268,7 @@ public final class Routes {
             if (e.code() == ErrorCode.INTERNAL) {
                 logBug(request, e);
             }
-            return Failure.of(e).answer(writes);
+            return Failure.of(e, writes && !matched.onlyReads()).answer(writes);
         } catch (DataReader.InsufficientDataAvailableException e) {
             observed.status = Status.BAD_REQUEST_400; // for observers only
             throw new CloseConnectionException("the client disconnected during the request", e);
@@ -285,12 +287,15 @@ public final class Routes {
     /// The result of routing a request.
     ///
     /// @param route the route name for observers; empty if none matched
+    /// @param onlyReads whether the request certainly changes nothing
     /// @param work produces the response and may reserve memory for it
-    private record RouteMatch(String route, Function<ResponseShare, Answer> work) {}
+    private record RouteMatch(
+            String route, boolean onlyReads, Function<ResponseShare, Answer> work) {}
 
     private static RouteMatch refusal(String route, RuntimeException why) {
         return new RouteMatch(
                 route,
+                true,
                 share -> {
                     throw why;
                 });
@@ -319,7 +324,10 @@ public final class Routes {
             if (parameter.isPresent()) {
                 String name = route.path().toString();
                 if (route.answers(prologue.method())) {
-                    return new RouteMatch(name, held -> run(route, parameter.get(), request, held));
+                    return new RouteMatch(
+                            name,
+                            route.onlyReads(),
+                            held -> run(route, parameter.get(), request, held));
                 }
                 if (route.path().isSubResource() && !answers(route.path(), prologue.method())) {
                     // Do not fall back to the catch-all route: `PUT …/ttl` would set a key that
@@ -350,8 +358,13 @@ public final class Routes {
 
     private Answer run(Route route, String parameter, ServerRequest request, ResponseShare held) {
         TraceContext trace = CurrentRequest.get().trace();
-        Optional<Access> access =
-                route.authenticator().map(authenticator -> authenticator.admit(request, trace));
+        Optional<Access> access;
+        try {
+            access = route.authenticator().map(it -> it.admit(request, trace));
+        } catch (ConcordException.Unavailable | ConcordException.Timeout e) {
+            throw Failure.of(e, false).exception();
+        }
+        UnheededHeaders.refuse(request.headers(), route);
         var query = QueryParameters.parse(request.query().rawValue(), route.parameters());
         try (RequestShare body = room.request()) {
             return route.handler()

@@ -58,8 +58,11 @@ final class Sending {
         boolean head = request.prologue().method().equals(Method.HEAD);
         switch (answer.body()) {
             case Body.Whole whole -> send(whole, head);
-            case Body.Streamed streamed -> send(streamed, head);
-            case Body.Live live when head || !mayGoOn() -> send(live.streamed(), head);
+            case Body.Streamed streamed when head -> sendHead(streamed, streamed.writer());
+            case Body.Streamed streamed -> send(streamed);
+            case Body.Live live when head ->
+                    sendHead(live.streamed(), out -> out.write(greeting(live)));
+            case Body.Live live when !mayGoOn() -> send(live.streamed());
             case Body.Live live -> begin(live, answer.isLast());
         }
     }
@@ -100,7 +103,7 @@ final class Sending {
     private void begin(Body.Live body, boolean isLast) {
         try {
             OutputStream out = response.outputStream();
-            out.write(body.greeting().getBytes(StandardCharsets.UTF_8));
+            out.write(greeting(body));
             out.flush();
         } catch (IOException | RuntimeException e) {
             write(body.source(), ignored -> {}, OutputStream::nullOutputStream, () -> {});
@@ -111,8 +114,35 @@ final class Sending {
                         (to, end) -> write(body.source(), body.writer(), to, end), isLast));
     }
 
-    private void send(Body.Streamed body, boolean head) {
-        if (!head && RequestTimeouts.isFromOldClient()) {
+    private static byte[] greeting(Body.Live body) {
+        return body.greeting().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Measures the body, because Helidon sends no head without a `Content-Length`, and a wrong one
+    /// is forbidden (RFC 9110, §8.6). An endless body has the length of its beginning.
+    private void sendHead(Body.Streamed body, Body.Writer writer) {
+        ByteCounter counter = new ByteCounter();
+        write(body.source(), writer, () -> counter, () -> {});
+        response.contentLength(counter.bytes);
+        response.send();
+    }
+
+    private static final class ByteCounter extends OutputStream {
+        long bytes;
+
+        @Override
+        public void write(int b) {
+            bytes++;
+        }
+
+        @Override
+        public void write(byte[] from, int offset, int length) {
+            bytes += length;
+        }
+    }
+
+    private void send(Body.Streamed body) {
+        if (RequestTimeouts.isFromOldClient()) {
             DataWriter connection = requireNonNull(RequestTimeouts.current()).writer();
             write(
                     body.source(),
@@ -124,14 +154,6 @@ final class Sending {
         boolean compressed = body.compressible() && takesGzip();
         if (compressed) {
             compressed();
-        }
-        if (head) {
-            write(
-                    body.source(),
-                    ignored -> response.send(),
-                    OutputStream::nullOutputStream,
-                    () -> {});
-            return;
         }
         write(body.source(), body.writer(), () -> held.counted(stream(compressed)), this::end);
     }

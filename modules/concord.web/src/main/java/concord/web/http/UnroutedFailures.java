@@ -97,7 +97,7 @@ public final class UnroutedFailures implements DirectHandler {
     }
 
     private static Failure notHttp(String details) {
-        return Failure.of(new ConcordException.InvalidRequest(NOT_HTTP + details));
+        return Failure.of(new ConcordException.InvalidRequest(NOT_HTTP + details), false);
     }
 
     /// Drops Helidon's reference to the server log, which does not help a client.

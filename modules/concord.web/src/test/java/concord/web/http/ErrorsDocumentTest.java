@@ -48,7 +48,7 @@ class ErrorsDocumentTest {
                     failures.stream()
                             .map(it -> it.getClass().getSimpleName())
                             .collect(joining("`, `"));
-            int http = Failure.of(failures.getFirst()).status().code();
+            int http = Failure.of(failures.getFirst(), false).status().code();
             var grpc = Refusal.of(failures.getFirst()).status();
             String row = "| `%s` | %d | `%s` | `%s` |".formatted(code, http, grpc, names);
             assertTrue(page.contains(row), row);

@@ -73,7 +73,8 @@ final class Completion {
     static void overtaken(Proposal proposal) {
         proposal.fail(
                 new ConcordException.Unavailable(
-                        "the result of the write is unknown, because this member caught up from a snapshot: a strong read shows whether it has changed anything"));
+                                "the result of the write is unknown, because this member caught up from a snapshot: a strong read shows whether it has changed anything")
+                        .withOutcome(UNKNOWN));
     }
 
     /// Fails a proposal that has timed out after it was sent. It may still be committed.

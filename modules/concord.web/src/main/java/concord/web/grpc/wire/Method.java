@@ -115,7 +115,7 @@ public record Method<Q extends MessageLite, R extends MessageLite>(
             ((Handler<Q, R>) handler).answer(call, parse(request), answers);
         } catch (ConcordException e) {
             Receipt receipt = call.receipt();
-            throw receipt == null ? e : Refusal.toThrow(e, receipt);
+            throw receipt == null ? Refusal.toThrow(e) : Refusal.toThrow(e, receipt);
         }
     }
 

@@ -2,6 +2,7 @@ package concord.web.grpc.wire;
 
 import concord.core.ConcordException;
 import concord.core.ErrorCode;
+import concord.core.WriteOutcome;
 import concord.core.auth.Secrets;
 import concord.core.request.Receipt;
 import concord.proto.StatedOutcome;
@@ -78,6 +79,18 @@ public record Refusal(Status.Code status, String message, Map<String, String> tr
         return receipt.verdict() == Receipt.Verdict.NO_SESSION
                 ? of(failure).with(Tickets.VERDICT, Tickets.UNKNOWN).exception()
                 : failure;
+    }
+
+    /// Returns the exception that fails a call outside a session. Retry policies repeat a call
+    /// after `UNAVAILABLE`, so a write that may have taken effect gets another status.
+    static RuntimeException toThrow(ConcordException failure) {
+        boolean isWrite = StatedOutcome.reasonBytes(failure).isPresent();
+        if (!isWrite || !failure.isTransient() || failure.outcome() == WriteOutcome.NOT_APPLIED) {
+            return failure;
+        }
+        Refusal refusal = of(failure);
+        return new Refusal(Status.Code.DEADLINE_EXCEEDED, refusal.message, refusal.trailers)
+                .exception();
     }
 
     /// Returns a failure with this error code.

@@ -35,7 +35,7 @@ class IndexedHeadersTest {
     private final HttpEndpoint endpoint =
             HttpEndpoint.start(
                     concord.settings(),
-                    List.of(Route.get("/headers", IndexedHeadersTest::told)),
+                    List.of(Route.get("/headers", IndexedHeadersTest::told).conditional()),
                     GrpcServices.methods(concord),
                     concord.spi().requests(),
                     HttpEndpoint.TIMEOUTS);
