@@ -15,9 +15,9 @@ import java.util.Optional;
 /// ```
 ///
 /// [#next()] blocks without a limit. The watch of an embedded store ends with
-/// [ConcordException.Unavailable] once its member has had no leader for
-/// `limits.operation-timeout`, unless its level is [Consistency#EVENTUAL]. Resume it after
-/// [#passed]. The watch of a client resumes by itself, and has a [#problem] until then.
+/// [ConcordException.Unavailable] once its member has had no leader for `limits.operation-timeout`,
+/// unless its level is [Consistency#EVENTUAL]. Resume it after [#passed]. The watch of a client
+/// resumes by itself, and has a [#problem] until then.
 ///
 /// Only one thread at a time may wait for changes; any thread may close the watcher.
 ///

@@ -120,7 +120,8 @@ final class FlagCopy implements AutoCloseable {
         monitor = Thread.ofVirtual().name("concord-flags").start(() -> monitor(first));
     }
 
-    /// A watch is silent on a member that is cut off, so only a strong read shows an outage.
+    /// The live configuration outlasts an outage with its last values, so only a strong read shows
+    /// one.
     private void monitor(@Nullable LiveConfig<?> first) {
         LiveConfig<?> live = first; // null during an outage
         try {

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 /// long total = visits.add(1);
 /// ```
 ///
-/// It is thread-safe. Its calls block and fail as those of [Store] do, and [#get] can be stale.
-/// Repeating a failed [#add] can count twice, unless its outcome is `NOT_APPLIED`.
+/// It is thread-safe. Its calls block and fail as those of [Store] do. Repeating a failed [#add]
+/// can count twice, unless its outcome is `NOT_APPLIED`.
 public final class Counter {
 
     private final Store store;

@@ -1,8 +1,8 @@
 package concord.core.watch;
 
-import concord.core.Consistency;
 import concord.core.Changes;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Key;
 import concord.core.Watch;
 import concord.core.log.QueuedLogger;
@@ -43,7 +43,12 @@ final class Subscription implements SignallingWatcher {
 
     private volatile Runnable ready = () -> {};
 
-    Subscription(WatchDispatcher dispatcher, StoreMachine machine, Watch watch, Consistency level, long first) {
+    Subscription(
+            WatchDispatcher dispatcher,
+            StoreMachine machine,
+            Watch watch,
+            Consistency level,
+            long first) {
         this.dispatcher = dispatcher;
         this.machine = machine;
         this.watch = watch;

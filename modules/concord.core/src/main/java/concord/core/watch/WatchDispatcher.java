@@ -1,7 +1,7 @@
 package concord.core.watch;
 
-import concord.core.Consistency;
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Key;
 import concord.core.Range;
 import concord.core.Watch;

@@ -1,11 +1,11 @@
 package concord.core.machine;
 
-import concord.core.Consistency;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
+import concord.core.Consistency;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.snapshot.SnapshotFormat;
