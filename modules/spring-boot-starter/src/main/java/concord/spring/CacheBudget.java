@@ -1,5 +1,6 @@
 package concord.spring;
 
+import concord.core.Put;
 import concord.core.Store;
 import java.util.concurrent.TimeUnit;
 
@@ -13,24 +14,44 @@ final class CacheBudget {
     private static final int ALLOWANCES = 16;
     private static final long ALLOWANCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// About what an entry with a TTL takes in the store, beside its key and its value.
+    private static final int ENTRY_BYTES = 300;
+
+    /// The store counts whole heap regions for a value above half a region. A region has at least 1
+    /// MiB, so that is at most twice the length of such a value.
+    private static final int LARGE_BYTES = 500_000;
+
     private final Store store;
     private long allowance;
     private long askedNanos;
 
-    /// The bytes of the writes in progress, which the store may not count yet.
+    /// The bytes of all writes that have begun, and of those that have ended.
     private long reserved;
+
+    private long released;
 
     CacheBudget(Store store) {
         this.store = store;
     }
 
-    /// Reserves room for a write, until [#release]. It holds no lock while it asks the store.
-    boolean tryReserve(long bytes) {
-        return tryTake(bytes) || tryTake(bytes, room());
+    /// Returns the most that an entry takes in the store.
+    static long bytesOf(Put put) {
+        long length = put.value().length();
+        return ENTRY_BYTES + put.key().length() + (length > LARGE_BYTES ? 2 * length : length);
     }
 
-    private synchronized boolean tryTake(long bytes, long room) {
-        long free = room - reserved;
+    /// Reserves room for a write, until [#release]. It holds no lock while it asks the store.
+    boolean tryReserve(long bytes) {
+        return tryTake(bytes) || tryTake(bytes, released(), room());
+    }
+
+    private synchronized long released() {
+        return released;
+    }
+
+    /// @param counted the bytes of the writes that had ended before the store was asked
+    private synchronized boolean tryTake(long bytes, long counted, long room) {
+        long free = room - (reserved - counted);
         askedNanos = System.nanoTime();
         allowance = bytes > free ? free / ALLOWANCES : Math.max(bytes, free / ALLOWANCES);
         return tryTake(bytes);
@@ -45,7 +66,7 @@ final class CacheBudget {
         return true;
     }
 
-    /// Fallback for 0.6.0: its servers do not tell their limit.
+    /// An application's wrapper of a store may not tell the limit.
     private long room() {
         return store.memory()
                 .map(it -> (long) (CACHEABLE_PART * it.maxBytes()) - it.heldBytes())
@@ -53,6 +74,6 @@ final class CacheBudget {
     }
 
     synchronized void release(long bytes) {
-        reserved -= bytes;
+        released += bytes;
     }
 }

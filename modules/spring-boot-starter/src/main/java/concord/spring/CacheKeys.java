@@ -8,11 +8,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Date;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,14 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.SerializationUtils;
 
-/// Turns the keys of a cache into keys of the store, so that different ones stay different.
-///
-/// A key keeps its `toString` form wherever that is unambiguous, because instances with the starter
-/// 0.1.0 share the entries.
+/// Turns the keys of a cache into keys of the store. Equal keys get the same one in every instance
+/// and release, so that evictions reach their entries. Different keys with one text displace each
+/// other, and [KeyDigest] tells them apart.
 final class CacheKeys {
 
     private static final String DIGEST = "sha256:";
@@ -53,93 +51,46 @@ final class CacheKeys {
         }
     }
 
-    /// Returns a hash of what the text of a key does not show: the types of its plain parts, and
-    /// what `toString` leaves out of a `Date` or of the application's own classes.
-    ///
-    /// Equal keys may differ in their serialized form, and in their hash codes on two JVMs. So the
-    /// tag has one half for each, and either half [fits][#fits].
-    static long tag(Object key) {
-        return (long) half(key, Object::hashCode) << Integer.SIZE
-                | Integer.toUnsignedLong(half(key, CacheKeys::serialized));
-    }
-
-    static boolean fits(Object key, long tag) {
-        return half(key, Object::hashCode) == (int) (tag >> Integer.SIZE)
-                || half(key, CacheKeys::serialized) == (int) tag;
-    }
-
-    private static int half(Object key, Function<Object, Object> content) {
-        return part(
-                        key,
-                        it -> {
-                            Class<?> type =
-                                    it instanceof Enum<?> constant
-                                            ? constant.getDeclaringClass()
-                                            : it.getClass();
-                            boolean hides =
-                                    it instanceof Date
-                                            || (!type.getName().startsWith("java.")
-                                                    && hasOwnEquals(type));
-                            return type.getName() + (hides ? content.apply(it) : "");
-                        })
-                .hashCode();
-    }
-
-    private static Object serialized(Object part) {
-        try {
-            return digest(Objects.requireNonNull(SerializationUtils.serialize(part)));
-        } catch (IllegalArgumentException notSerializable) {
-            return part.hashCode();
-        }
-    }
-
-    private static boolean hasOwnEquals(Class<?> type) {
-        Class<?> owner = ClassUtils.getMethod(type, "equals", Object.class).getDeclaringClass();
-        return owner != Object.class && owner != Enum.class;
-    }
-
     private static String whole(Object key) {
-        return composite(key, CacheKeys::simple).orElseGet(() -> simple(key));
+        return composite(key).orElseGet(() -> simple(key));
     }
 
-    /// @param plain gives the text of a part that has no parts
-    private static String part(@Nullable Object part, Function<Object, String> plain) {
+    private static String part(@Nullable Object part) {
         return part == null
                 ? "null"
-                : composite(part, plain)
-                        .orElseGet(() -> SEPARATOR.matcher(plain.apply(part)).replaceAll("\\\\$0"));
+                : composite(part)
+                        .orElseGet(() -> SEPARATOR.matcher(simple(part)).replaceAll("\\\\$0"));
     }
 
-    private static Optional<String> composite(Object key, Function<Object, String> plain) {
-        Function<@Nullable Object, String> part = it -> part(it, plain);
+    /// Equal sets and maps may differ in their order, so they are sorted.
+    private static Optional<String> composite(Object key) {
         return Optional.ofNullable(
                 switch (key) {
-                    case SimpleKey arguments ->
-                            "SimpleKey " + part.apply(field(arguments, "params"));
-                    case Collection<?> all -> join("[", all.stream().map(part), "]");
+                    case SimpleKey arguments -> "SimpleKey " + part(field(arguments, "params"));
+                    case Set<?> all -> join("[", all.stream().map(CacheKeys::part).sorted(), "]");
+                    case Collection<?> all -> join("[", all.stream().map(CacheKeys::part), "]");
                     case Map<?, ?> map ->
                             join(
                                     "{",
                                     map.entrySet().stream()
                                             .map(it ->
-                                                    part.apply(it.getKey())
-                                                            + "="
-                                                            + part.apply(it.getValue())),
+                                                    part(it.getKey()) + "=" + part(it.getValue()))
+                                            .sorted(),
                                     "}");
                     case Optional<?> optional ->
-                            optional.map(it -> "Optional[" + part.apply(it) + "]")
+                            optional.map(it -> "Optional[" + part(it) + "]")
                                     .orElse("Optional.empty");
-                    case Record record -> record(record, part);
+                    case Record record -> record(record);
                     default ->
                             key.getClass().isArray()
-                                    ? part.apply(Arrays.asList(ObjectUtils.toObjectArray(key)))
+                                    ? part(Arrays.asList(ObjectUtils.toObjectArray(key)))
                                     : null;
                 });
     }
 
     /// A record with a `toString` of its own may hide a secret there, so it is hashed.
-    private static String record(Record record, Function<@Nullable Object, String> part) {
-        String text = components(record, part);
+    private static String record(Record record) {
+        String text = components(record, CacheKeys::part);
         return components(record, String::valueOf).equals(record.toString()) ? text : digest(text);
     }
 
@@ -155,15 +106,14 @@ final class CacheKeys {
         return parts.collect(Collectors.joining(", ", open, close));
     }
 
-    private static @Nullable Object field(Object owner, String name) {
+    static @Nullable Object field(Object owner, String name) {
         return new DirectFieldAccessor(owner).getPropertyValue(name);
     }
 
     /// The inherited `toString` shows only a hash code, which different keys may share.
     private static String simple(Object key) {
-        String text = key.toString();
-        if (!text.equals(key.getClass().getName() + "@" + Integer.toHexString(key.hashCode()))) {
-            return text;
+        if (!hasInheritedText(key)) {
+            return key.toString();
         }
         if (!(key instanceof Serializable)) {
             throw new IllegalArgumentException(
@@ -173,6 +123,11 @@ final class CacheKeys {
         return digest(Objects.requireNonNull(SerializationUtils.serialize(key)));
     }
 
+    static boolean hasInheritedText(Object key) {
+        return key.toString()
+                .equals(key.getClass().getName() + "@" + Integer.toHexString(key.hashCode()));
+    }
+
     private static String digest(String text) {
         ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
         chars.asCharBuffer().put(text);
@@ -180,9 +135,12 @@ final class CacheKeys {
     }
 
     private static String digest(byte[] bytes) {
+        return DIGEST + HexFormat.of().formatHex(sha256().digest(bytes));
+    }
+
+    static MessageDigest sha256() {
         try {
-            return DIGEST
-                    + HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

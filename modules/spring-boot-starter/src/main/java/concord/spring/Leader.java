@@ -112,8 +112,8 @@ public final class Leader {
         return current == null || !ready ? OptionalLong.empty() : current.token();
     }
 
-    /// Reads the leader's identity, `PID@HOST`, from the store. This read can be stale, so do not
-    /// use it to decide whether you may work.
+    /// Reads the leader's identity, `PID@HOST`, from the store. The leader can change right after
+    /// the call, so do not use it to decide whether you may work.
     ///
     /// @throws concord.core.ConcordException if the read fails
     public Optional<String> current() {

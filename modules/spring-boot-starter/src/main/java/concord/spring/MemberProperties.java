@@ -46,6 +46,7 @@ final class MemberProperties {
                             "single-instance",
                             "serve",
                             "readiness",
+                            "cache.owner",
                             "cache.ttl",
                             "locks.ttl",
                             "leader.enabled",

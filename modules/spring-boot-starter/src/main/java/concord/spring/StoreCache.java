@@ -1,20 +1,14 @@
 package concord.spring;
 
-import static java.lang.System.Logger.Level.DEBUG;
-import static java.lang.System.Logger.Level.WARNING;
-
 import concord.core.ConcordException;
 import concord.core.Condition;
-import concord.core.Entry;
 import concord.core.Put;
-import concord.core.Query;
 import concord.core.Store;
-import concord.core.Value;
 import concord.core.Written;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import concord.spring.CacheEntries.Found;
+import concord.spring.CacheEntries.Slot;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -25,56 +19,42 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
-import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.serializer.support.SerializationDelegate;
 import org.springframework.util.ReflectionUtils;
 
-/// A cache shared by all application instances, stored under `cache/NAME/`. Values use Java
-/// serialization. They end with a [tag][CacheKeys#tag] of their key, since `7` and `"7"` have one
-/// key in the store. Java's deserialization does not read that far, so older releases share the
-/// entries.
+/// A cache that all instances of an application share. A write waits for its commit, except on an
+/// event loop.
 final class StoreCache extends AbstractValueAdaptingCache {
 
     /// The store's own threads must not deserialize, or run an application's continuations.
     private static final Executor BACKGROUND =
             task -> Thread.ofVirtual().name("concord-cache").start(task);
 
-    /// About what an entry with a TTL takes in the store, beside its key and its value.
-    private static final int ENTRY_BYTES = 300;
-
-    /// Precedes a tag.
-    private static final int TAG_MARK = 0xCAC4E7A6;
+    /// Identifies a load by the entry that it has found. After an eviction by any instance, a
+    /// caller finds another one, and so joins no load that began before.
+    private record Load(long revision, String key, String digest) {}
 
     private final String name;
-    private final String prefix;
     private final Store store;
-    private final Duration ttl;
-    private final CacheBudget budget;
-    private final SerializationDelegate serializer;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicBoolean hasWarnedOfRoom = new AtomicBoolean();
+    private final CacheEntries entries;
+    private final DeferredWrites deferred;
 
-    /// The loads in progress in this process, by the tag and the text of the key.
-    private final Map<String, CompletableFuture<@Nullable Object>> loads =
-            new ConcurrentHashMap<>();
+    /// The loads in progress in this process.
+    private final Map<Load, CompletableFuture<@Nullable Object>> loads = new ConcurrentHashMap<>();
 
-    /// The keys whose loaders run on a thread. Those may ask for the same key again.
+    /// The loads whose loaders run on a thread. Those may ask for the same key again.
     @SuppressWarnings("ThreadLocalUsage") // two caches may have equal keys in different stores
-    private final ThreadLocal<Set<String>> loading = ThreadLocal.withInitial(HashSet::new);
+    private final ThreadLocal<Set<Load>> loading = ThreadLocal.withInitial(HashSet::new);
 
-    StoreCache(String name, Store store, Duration ttl, CacheBudget budget, ClassLoader classes) {
+    StoreCache(String name, Store store, Duration ttl, CacheEntries entries) {
         super(true);
         this.name = name;
-        // With a slash of its own, a name would share its keys with a shorter one.
-        this.prefix = "cache/" + name.replace("%", "%25").replace("/", "%2F") + "/";
         this.store = store;
-        this.ttl = ttl;
-        this.budget = budget;
-        this.serializer = new SerializationDelegate(classes);
+        this.entries = entries;
+        this.deferred = new DeferredWrites(entries, name, ttl);
     }
 
     @Override
@@ -89,16 +69,19 @@ final class StoreCache extends AbstractValueAdaptingCache {
 
     @Override
     protected @Nullable Object lookup(Object key) {
-        return store.get(CacheKeys.of(prefix, key)).map(it -> read(key, it)).orElse(null);
+        return entries.find(settled(key)).value();
+    }
+
+    /// Returns the slot of a key, once this instance's earlier writes have reached it.
+    private Slot settled(Object key) {
+        Slot slot = entries.slotOf(key);
+        deferred.await(slot.key);
+        return slot;
     }
 
     @Override
     @SuppressWarnings("unchecked") // the caller stored a T under this key
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        ValueWrapper cached = get(key);
-        if (cached != null) {
-            return (T) cached.get();
-        }
         try {
             return (T)
                     once(
@@ -135,130 +118,128 @@ final class StoreCache extends AbstractValueAdaptingCache {
     @Override
     @SuppressWarnings("unchecked") // the caller stored a T under this key
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-        return (CompletableFuture<T>) once(key, loader, BACKGROUND).copy();
+        return (CompletableFuture<T>)
+                CompletableFuture.completedFuture(key)
+                        .thenComposeAsync(it -> once(it, loader, BACKGROUND), BACKGROUND);
     }
 
-    /// Joins the load of a key that is in progress, or begins one.
+    /// Returns the cached value, joins the load that is in progress, or begins one. It calls the
+    /// store and the loader on this thread.
     ///
-    /// @param executor runs the calls of the store, and the loader
+    /// @param executor calls the store once the loader's future is complete
     private CompletableFuture<@Nullable Object> once(
             Object key, Supplier<? extends CompletableFuture<?>> loader, Executor executor) {
-        String stored = CacheKeys.tag(key) + CacheKeys.of(prefix, key);
-        if (loading.get().contains(stored)) {
+        Slot slot = settled(key);
+        Found found = entries.findForLoad(slot);
+        if (found.value() != null) {
+            return hit(found.value());
+        }
+        Load load = new Load(found.revision(), slot.key, Arrays.toString(slot.digest));
+        if (found.revision() == 0 || loading.get().contains(load)) {
             return loader.get().<@Nullable Object>thenApply(value -> value);
         }
         CompletableFuture<@Nullable Object> own = new CompletableFuture<>();
-        CompletableFuture<@Nullable Object> other = loads.putIfAbsent(stored, own);
+        CompletableFuture<@Nullable Object> other = loads.putIfAbsent(load, own);
         if (other != null) {
             return other;
         }
         var unused =
-                CompletableFuture.completedFuture(key)
-                        .thenComposeAsync(
-                                it -> load(it, () -> marked(stored, loader), executor), executor)
-                        .whenComplete((value, failure) -> {
-                            loads.remove(stored);
-                            if (failure == null) {
-                                own.complete(value);
-                            } else {
-                                own.completeExceptionally(failure);
-                            }
-                        });
+                CompletableFuture.completedFuture(slot)
+                        .thenCompose(it -> load(it, found, () -> marked(load, loader), executor))
+                        .whenCompleteAsync(
+                                (value, failure) -> {
+                                    if (failure != null) {
+                                        entries.abandon(slot, found);
+                                    }
+                                    loads.remove(load);
+                                    if (failure == null) {
+                                        own.complete(value);
+                                    } else {
+                                        own.completeExceptionally(failure);
+                                    }
+                                },
+                                executor);
         return own;
     }
 
+    private CompletableFuture<@Nullable Object> hit(Object stored) {
+        return CompletableFuture.<@Nullable Object>completedFuture(fromStoreValue(stored));
+    }
+
     private CompletableFuture<?> marked(
-            String stored, Supplier<? extends CompletableFuture<?>> loader) {
-        loading.get().add(stored);
+            Load load, Supplier<? extends CompletableFuture<?>> loader) {
+        loading.get().add(load);
         try {
             return loader.get();
         } finally {
-            loading.get().remove(stored);
+            loading.get().remove(load);
         }
     }
 
     private CompletableFuture<@Nullable Object> load(
-            Object key, Supplier<? extends CompletableFuture<?>> loader, Executor executor) {
-        ValueWrapper cached = get(key); // the previous load may just have ended
+            Slot slot,
+            Found found,
+            Supplier<? extends CompletableFuture<?>> loader,
+            Executor executor) {
+        Object cached = entries.find(slot).value(); // the previous load may just have ended
         if (cached != null) {
-            return CompletableFuture.<@Nullable Object>completedFuture(cached.get());
+            return hit(cached);
         }
         return loader.get()
                 .<@Nullable Object>thenApplyAsync(
                         value -> {
-                            put(key, value);
+                            if (tryReplace(found, entries.putOf(slot, toStoreValue(value)))
+                                    .isEmpty()) {
+                                entries.abandon(slot, found);
+                            }
                             return value;
                         },
                         executor);
     }
 
+    /// Writes an entry if its slot is as it was found. Returns empty if the value cannot be cached.
+    private Optional<Written> tryReplace(Found found, Optional<Put> put) {
+        Condition unchanged =
+                found.revision() == 0 ? Condition.ABSENT : Condition.modRevision(found.revision());
+        return put.flatMap(it -> entries.tryWrite(it.when(unchanged)));
+    }
+
     @Override
     public void put(Object key, @Nullable Object value) {
-        String stored = CacheKeys.of(prefix, key);
-        Put put = Put.of(stored, serialized(key, value)).ttl(ttl);
-        if (tryWrite(put).isEmpty() && store.get(stored).isPresent()) {
-            store.delete(stored); // it is outdated
-        }
+        Slot slot = entries.slotOf(key);
+        Optional<Put> put = entries.putOf(slot, toStoreValue(value));
+        write(slot.key, () -> entries.replace(slot.key, put));
     }
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        String stored = CacheKeys.of(prefix, key);
-        Put put = Put.of(stored, serialized(key, value)).ttl(ttl);
-        Condition unchanged = Condition.ABSENT;
+        Slot slot = settled(key);
+        Optional<Put> put = entries.putOf(slot, toStoreValue(value));
+        Found found = Found.NOTHING;
         while (true) {
-            Optional<Written> written = tryWrite(put.when(unchanged));
+            Optional<Written> written = tryReplace(found, put);
             if (written.filter(Written::done).isPresent()) {
                 return null;
             }
-            Entry entry = store.get(stored).orElse(null);
-            Object earlier = entry == null ? null : read(key, entry);
-            if (earlier != null) {
-                return toValueWrapper(earlier);
+            found = entries.find(slot);
+            if (found.value() != null) {
+                return toValueWrapper(found.value());
             } else if (written.isEmpty()) { // null would tell each caller that it was the first
                 throw new ConcordException.Overloaded(
-                        "the cache " + name + " has no room for this value; its log says why");
+                        "the cache " + name + " cannot keep this value; its log says why");
             }
-            unchanged =
-                    entry == null ? Condition.ABSENT : Condition.modRevision(entry.modRevision());
         }
-    }
-
-    /// Returns empty if the value does not fit.
-    private Optional<Written> tryWrite(Put put) {
-        long bytes = (long) ENTRY_BYTES + put.key().length() + put.value().length();
-        if (!budget.tryReserve(bytes)) {
-            return uncached("the store would be more than 80 % full");
-        }
-        try {
-            return Optional.of(store.put(put));
-        } catch (ConcordException.Overloaded | ConcordException.ValueTooLarge e) {
-            return uncached(e.reason());
-        } finally {
-            budget.release(bytes);
-        }
-    }
-
-    private Optional<Written> uncached(String why) {
-        System.getLogger("concord")
-                .log(
-                        hasWarnedOfRoom.getAndSet(true) ? DEBUG : WARNING,
-                        "The cache {0} does not keep a value: {1}. Cache less, shorten"
-                                + " concord.cache.ttl, or raise the limit. Further such values are"
-                                + " logged at DEBUG.",
-                        name,
-                        why);
-        return Optional.empty();
     }
 
     @Override
     public void evict(Object key) {
-        store.delete(CacheKeys.of(prefix, key));
+        evictIfPresent(key);
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        return store.delete(CacheKeys.of(prefix, key)).existed();
+        String stored = entries.keyOf(key);
+        return write(stored, () -> entries.evict(stored));
     }
 
     @Override
@@ -268,45 +249,20 @@ final class StoreCache extends AbstractValueAdaptingCache {
 
     @Override
     public boolean invalidate() {
-        return store.deleteWhere(Query.withPrefix(prefix)) > 0;
+        return write(DeferredWrites.ALL, entries::clear);
     }
 
-    private Value serialized(Object key, @Nullable Object value) {
-        try {
-            byte[] bytes = serializer.serializeToByteArray(toStoreValue(value));
-            return Value.raw(
-                    ByteBuffer.allocate(bytes.length + Integer.BYTES + Long.BYTES)
-                            .put(bytes)
-                            .putInt(TAG_MARK)
-                            .putLong(CacheKeys.tag(key))
-                            .array());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /// Returns the write's result. On an event loop that is false, which Spring reads as unknown.
+    private boolean write(String key, BooleanSupplier write) {
+        if (DeferredWrites.isEventLoop()) {
+            deferred.add(key, write::getAsBoolean);
+            return false;
         }
+        deferred.await(key);
+        return write.getAsBoolean();
     }
 
-    /// Returns null, which is a miss, if the value cannot be read. Its class may have been renamed
-    /// or changed since another version of the application wrote it.
-    private @Nullable Object read(Object key, Entry entry) {
-        ByteBuffer bytes = entry.value().buffer();
-        int mark = bytes.limit() - Integer.BYTES - Long.BYTES;
-        if (mark >= 0
-                && bytes.getInt(mark) == TAG_MARK
-                && !CacheKeys.fits(key, bytes.getLong(mark + Integer.BYTES))) {
-            return null;
-        }
-        try {
-            return serializer.deserializeFromByteArray(entry.value().bytes());
-        } catch (IOException | RuntimeException | LinkageError e) {
-            System.getLogger("concord")
-                    .log(
-                            hasWarned.getAndSet(true) ? DEBUG : WARNING,
-                            "A value in the cache {0} cannot be read, so it counts as a miss: {1}."
-                                    + " If its class has changed, no action is needed."
-                                    + " Further such values are logged at DEBUG.",
-                            name,
-                            NestedExceptionUtils.getMostSpecificCause(e));
-            return null;
-        }
+    void close() {
+        deferred.close();
     }
 }

@@ -1,5 +1,7 @@
 package concord.spring;
 
+import static java.lang.StackWalker.Option.RETAIN_CLASS_REFERENCE;
+
 import concord.core.Store;
 import java.time.Duration;
 import java.util.Collection;
@@ -7,9 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanClassLoaderAware;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /// A cache manager that creates store-backed caches on demand. They cache nothing while the store
@@ -29,12 +38,17 @@ import org.springframework.util.ClassUtils;
 /// Each lookup reads the store, and throws a [concord.core.ConcordException] during an outage
 /// unless a `CacheErrorHandler` handles it. Values use Java serialization, so let only trusted
 /// clients write under `cache/`.
-public final class StoreCacheManager implements CacheManager, BeanClassLoaderAware {
+///
+/// An entry is a hit only for its *owner*. That is `concord.cache.owner`, or else the application's
+/// name and active profiles. A manager that is not a bean is owned by the class that creates it.
+public final class StoreCacheManager
+        implements CacheManager, BeanClassLoaderAware, ApplicationContextAware, DisposableBean {
 
     private final Store store;
     private final Duration ttl;
-    private final Map<String, Cache> caches = new ConcurrentHashMap<>();
+    private final Map<String, StoreCache> caches = new ConcurrentHashMap<>();
     private final CacheBudget budget;
+    private volatile String owner;
     private volatile ClassLoader classes =
             Objects.requireNonNull(ClassUtils.getDefaultClassLoader());
 
@@ -45,6 +59,7 @@ public final class StoreCacheManager implements CacheManager, BeanClassLoaderAwa
         this.store = store;
         this.ttl = ttl;
         this.budget = new CacheBudget(store);
+        this.owner = StackWalker.getInstance(RETAIN_CLASS_REFERENCE).getCallerClass().getName();
     }
 
     /// Sets the loader of the cached values' classes. Spring calls it; the default is the context
@@ -56,9 +71,56 @@ public final class StoreCacheManager implements CacheManager, BeanClassLoaderAwa
         classes = loader;
     }
 
+    /// Takes the owner of the entries from the application. Spring calls it.
+    ///
+    /// @since 0.8.0
+    @Override
+    public void setApplicationContext(ApplicationContext context) {
+        Environment environment = context.getEnvironment();
+        String given = environment.getProperty("concord.cache.owner", "");
+        owner =
+                !given.isBlank()
+                        ? given
+                        : Stream.concat(
+                                        Stream.of(nameOf(context)),
+                                        Stream.of(environment.getActiveProfiles()).sorted())
+                                .collect(Collectors.joining(","));
+    }
+
+    /// An application without a name is known by its main class.
+    private String nameOf(ApplicationContext context) {
+        String name = context.getEnvironment().getProperty("spring.application.name", "");
+        return !name.isBlank()
+                ? name
+                : Stream.of(context.getBeanDefinitionNames())
+                        .filter(it ->
+                                context.findAnnotationOnBean(
+                                                it, EnableAutoConfiguration.class, false)
+                                        != null)
+                        .flatMap(it -> Stream.ofNullable(context.getType(it, false)))
+                        .map(it -> ClassUtils.getUserClass(it).getName())
+                        .findFirst()
+                        .orElse(owner);
+    }
+
+    /// Waits for the writes that event loops have asked for. Spring calls it.
+    ///
+    /// @since 0.8.0
+    @Override
+    public void destroy() {
+        caches.values().forEach(StoreCache::close);
+    }
+
     @Override
     public Cache getCache(String name) {
-        return caches.computeIfAbsent(name, it -> new StoreCache(it, store, ttl, budget, classes));
+        return caches.computeIfAbsent(
+                name,
+                it ->
+                        new StoreCache(
+                                it,
+                                store,
+                                ttl,
+                                new CacheEntries(it, owner, store, ttl, budget, classes)));
     }
 
     @Override

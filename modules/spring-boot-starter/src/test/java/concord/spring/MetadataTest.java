@@ -172,6 +172,12 @@ class MetadataTest {
                 "Imported keys that keep their values of the last good start, each as NAME or NAME@REVISION.",
                 "");
         add(all, "concord.cache.ttl", time, "How long entries of Spring's cache live.", "");
+        add(
+                all,
+                "concord.cache.owner",
+                text,
+                "Applications with the same owner share cached values; defaults to the application's name and active profiles.",
+                "");
         ArrayNode hints = metadata.putArray("hints");
         for (Setting<?> setting : Settings.known()) {
             add(

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
@@ -18,6 +20,7 @@ import concord.core.spi.StoreMemory;
 import concord.testkit.Await;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -25,8 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -242,7 +247,27 @@ class StoreCacheTest {
     }
 
     @Test
-    void plainKeysAreStoredAsRelease01StoresThem() {
+    void largeValuesLeaveRoomForLocks() throws Exception {
+        var context =
+                applications.start(
+                        "concord.cache.ttl=10m concord.in-memory=true concord.limits.store-max-bytes=8MiB");
+        Store store = context.getBean(Store.class);
+        Cache cache = requireNonNull(context.getBean(CacheManager.class).getCache("prices"));
+        byte[] large = new byte[600_000];
+        new Random(1).nextBytes(large);
+        for (int round = 0; round < 10; round++) {
+            cache.clear();
+            try (var threads = Executors.newFixedThreadPool(16)) {
+                IntStream.range(0, 32).forEach(key -> threads.execute(() -> cache.put(key, large)));
+            }
+            StoreMemory memory = store.memory().orElseThrow();
+            assertTrue(memory.heldBytes() <= 0.8 * memory.maxBytes(), memory::toString);
+            assertTrue(store.count(Range.prefix("cache/")) > 0);
+        }
+    }
+
+    @Test
+    void plainKeysAreStoredWhereEveryReleaseEvictsThem() {
         for (Object key :
                 List.of(
                         "a, b",
@@ -288,6 +313,7 @@ class StoreCacheTest {
 
         CompletableFuture<Integer> price = new CompletableFuture<>();
         var first = prices.laterOnce("rum", price);
+        Await.until("the load", () -> prices.calls() == 2);
         var second = prices.laterOnce("rum", CompletableFuture.completedFuture(0));
         price.complete(9);
         assertEquals(List.of(9, 9, 9), List.of(first.join(), second.join(), prices.one("rum")));
@@ -351,7 +377,12 @@ class StoreCacheTest {
         Prices prices = context.getBean(Prices.class);
         Cache cache = requireNonNull(context.getBean(CacheManager.class).getCache("prices"));
         for (String key : List.of("one", "slow", "later", "laterOnce", "absent")) {
-            context.getBean(Store.class).put(CacheKeys.of("cache/prices/", key), value);
+            byte[] digest = KeyDigest.of(List.of("shop", key));
+            ByteBuffer entry =
+                    ByteBuffer.allocate(digest.length + value.bytes().length)
+                            .put(digest)
+                            .put(value.bytes());
+            context.getBean(Store.class).put("cache/prices/" + key, Value.raw(entry.array()));
         }
 
         assertEquals(List.of(1, 1), List.of(prices.one("one"), prices.one("one")));
