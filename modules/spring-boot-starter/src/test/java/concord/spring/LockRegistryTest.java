@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +15,13 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.Await;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -116,6 +123,34 @@ class LockRegistryTest {
         assertNull(unused.get());
         registry.obtain("held").unlock();
         assertEquals(0, store.count(Range.prefix("locks/")));
+    }
+
+    record Order(Object id) {}
+
+    @Test
+    void aKeyWhoseEqualCouldNameAnotherLockIsRefused() {
+        byte[] bytes = {1};
+        for (Object key :
+                List.of(
+                        bytes,
+                        new Object(),
+                        ByteBuffer.wrap(bytes),
+                        List.of("a", bytes),
+                        new Order(bytes),
+                        Set.of("a", "b"),
+                        Map.of("a", new Order(bytes)))) {
+            assertThrows(IllegalArgumentException.class, () -> registry.obtain(key));
+        }
+        for (Object key :
+                List.of(
+                        "[B@1b6d3586",
+                        7,
+                        new UUID(1, 2),
+                        new Order("ann@cafe"),
+                        List.of("a", 1),
+                        new TreeSet<>(Set.of("a", "b")))) {
+            assertSame(registry.obtain(key.toString()), registry.obtain(key));
+        }
     }
 
     private WeakReference<String> obtained(int number) {
