@@ -16,8 +16,8 @@
 
   <properties>
     <forkCount>2</forkCount>
-    <!-- A test reads the log. -->
-    <test.jvm.args>--add-modules java.logging --add-reads concord.core=java.logging</test.jvm.args>
+    <!-- Tests read the log, compile classes, and store the dates of SQL. -->
+    <test.jvm.args>--add-modules java.logging,java.compiler,java.sql --add-reads concord.core=java.logging,java.compiler</test.jvm.args>
   </properties>
 
   <dependencies>
@@ -62,9 +62,9 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>--add-modules</arg>
-                <arg>java.logging</arg>
+                <arg>java.logging,java.compiler</arg>
                 <arg>--add-reads</arg>
-                <arg>concord.core=java.logging</arg>
+                <arg>concord.core=java.logging,java.compiler</arg>
               </compilerArgs>
             </configuration>
           </execution>

@@ -17,6 +17,7 @@ module concord.core {
     requires com.fasterxml.jackson.datatype.jsr310; // Instant, Duration and their like
     requires concord.jackson; // reads and writes JSON alike on all members, whatever they embed
     requires concord.re2j; // patterns from clients, matched in linear time
+    requires static java.sql; // its dates are converted if the application has them
     requires static transitive org.jspecify; // null contracts, checked at compile time only
 
     exports concord.core;

@@ -1,6 +1,9 @@
 package concord.core;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import concord.core.value.Conversion;
+import concord.core.value.RoundTrip;
+import concord.core.value.StoredValue;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.Optional;
@@ -27,7 +30,8 @@ public final class ObjectStore {
 
     /// Stores an object under a key.
     ///
-    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it
+    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it, or would not read
+    ///   it back as it is
     public Written put(String key, Object object) {
         return store.put(key, value(object));
     }
@@ -62,20 +66,32 @@ public final class ObjectStore {
 
     /// Returns a map view of the entries under a prefix.
     public <T> PrefixMap<T> map(String prefix, Class<T> type) {
-        return new PrefixMap<>(store, prefix, this::value, value -> object(value, type));
+        return map(prefix, type, value -> object(value, type));
     }
 
     /// Like [#map(String, Class)], for a generic type.
     public <T> PrefixMap<T> map(String prefix, TypeReference<T> type) {
-        return new PrefixMap<>(store, prefix, this::value, value -> object(value, type));
+        return map(prefix, type.getType(), value -> object(value, type));
+    }
+
+    private <T> PrefixMap<T> map(String prefix, Type type, Function<Value, T> read) {
+        return new PrefixMap<>(
+                store, prefix, new Conversion<>(codec, type, it -> serialized(it, type), read));
     }
 
     /// Serializes an object, for use in requests with a condition or a TTL.
     ///
-    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it
+    /// @throws ConcordException.InvalidRequest if the codec cannot serialize it, or would not read
+    ///   it back as it is
     public Value value(Object object) {
+        Value value = serialized(object, Object.class);
+        RoundTrip.require(codec, object, StoredValue.of(value), Object.class);
+        return value;
+    }
+
+    private Value serialized(Object object, Type type) {
         try {
-            return Value.json(codec.write(object));
+            return Value.json(codec.write(object, type));
         } catch (IOException e) {
             throw new ConcordException.InvalidRequest(
                     "cannot write " + object.getClass().getTypeName() + " as JSON: " + e, e);

@@ -1,5 +1,6 @@
 package concord.core;
 
+import concord.core.value.Conversion;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,28 +19,27 @@ import java.util.stream.Stream;
 /// between a `get` and a `put`, so use [#update] to change an object.
 ///
 /// Nothing is cached: each call goes to the store, with the store's durability and consistency. A
-/// JSON `null` is read as absent.
+/// JSON `null` is read as absent. A write throws [ConcordException.InvalidRequest] if its object
+/// would not be read back as it is, such as a subclass of `T` without a type id.
 ///
 /// @param <T> the value type; a record's package must be open to `com.fasterxml.jackson.databind`
 public final class PrefixMap<T> {
 
     private final Store store;
     private final String prefix;
-    private final Function<T, Value> write;
-    private final Function<Value, T> read;
+    private final Conversion<T> conversion;
 
-    PrefixMap(Store store, String prefix, Function<T, Value> write, Function<Value, T> read) {
+    PrefixMap(Store store, String prefix, Conversion<T> conversion) {
         this.store = store;
         this.prefix = prefix;
-        this.write = write;
-        this.read = read;
+        this.conversion = conversion;
     }
 
     /// Returns the object stored under a name, or empty if absent.
     ///
     /// @throws ConcordException.InvalidRequest if the value does not match the type
     public Optional<T> get(String name) {
-        return store.get(prefix + name).map(entry -> read.apply(entry.value()));
+        return store.get(prefix + name).map(entry -> conversion.read(entry.value()));
     }
 
     /// Like [#get], with the revision that last wrote the object.
@@ -47,7 +47,7 @@ public final class PrefixMap<T> {
     /// @since 0.2.0
     public Optional<Versioned<T>> getVersioned(String name) {
         return store.get(prefix + name)
-                .map(entry -> new Versioned<>(read.apply(entry.value()), entry.modRevision()));
+                .map(entry -> new Versioned<>(conversion.read(entry.value()), entry.modRevision()));
     }
 
     /// Atomically replaces the object under a name, and keeps its TTL or lease.
@@ -56,21 +56,22 @@ public final class PrefixMap<T> {
     /// have no side effects. If it throws, nothing is written. As with any write, the update may
     /// have taken effect after a [ConcordException.Timeout].
     ///
-    /// The new object replaces the whole value, so fields that `T` does not have are lost.
+    /// Stored fields that `T` does not have are kept, also in nested objects.
     ///
     /// @param change receives the current object, or empty if absent, and returns the new one
     /// @return the new object
-    /// @throws ConcordException.InvalidRequest if the current value does not match the type
+    /// @throws ConcordException.InvalidRequest if the current value does not match the type, if the
+    ///   function returns null, or if it changes an element of a list that has such a field
     /// @since 0.2.0
     public T update(String name, Function<Optional<T>, T> change) {
         Key key = Key.of(prefix + name);
         Optional<Entry> current = store.get(key);
         while (true) {
-            T object = change.apply(current.map(entry -> read.apply(entry.value())));
+            Conversion.Update<T> next = conversion.update(current.map(Entry::value), change);
             TxnResult result =
-                    store.txn(replacing(key, current, write.apply(object)).otherwise(Get.of(key)));
+                    store.txn(replacing(key, current, next.value()).otherwise(Get.of(key)));
             if (result.succeeded()) {
-                return object;
+                return next.object();
             }
             current = ((Got) result.results().getFirst()).entry();
         }
@@ -85,12 +86,12 @@ public final class PrefixMap<T> {
 
     /// Stores an object under a name.
     public void put(String name, T object) {
-        store.put(prefix + name, write.apply(object));
+        store.put(prefix + name, conversion.write(object));
     }
 
     /// Stores an object under a name, with a TTL.
     public void put(String name, T object, Duration ttl) {
-        store.put(prefix + name, write.apply(object), Lifetime.ttl(ttl));
+        store.put(prefix + name, conversion.write(object), Lifetime.ttl(ttl));
     }
 
     /// Stores an object unless the name is present.
@@ -98,7 +99,8 @@ public final class PrefixMap<T> {
     /// @return false if the name was present, in which case nothing changes
     @CheckReturnValue
     public boolean putIfAbsent(String name, T object) {
-        return store.put(Put.of(prefix + name, write.apply(object)).when(Condition.ABSENT)).done();
+        return store.put(Put.of(prefix + name, conversion.write(object)).when(Condition.ABSENT))
+                .done();
     }
 
     /// Sets the TTL of a name, counted from now, without rewriting its object.
@@ -119,7 +121,7 @@ public final class PrefixMap<T> {
     ///
     /// @throws ConcordException.InvalidRequest if an existing value does not match the type
     public WatchedMap<T> watched() {
-        return new WatchedMap<>(store, prefix, read);
+        return new WatchedMap<>(store, prefix, conversion::read);
     }
 
     /// Returns the number of entries.
@@ -133,7 +135,7 @@ public final class PrefixMap<T> {
                 .mapMulti((entry, found) -> {
                     String name = entry.key().toString().substring(prefix.length());
                     Optional.of(entry.value())
-                            .map(read)
+                            .map(conversion::read)
                             .ifPresent(object -> found.accept(Map.entry(name, object)));
                 });
     }

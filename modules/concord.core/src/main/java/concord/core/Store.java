@@ -4,6 +4,7 @@ import concord.core.recipe.Election;
 import concord.core.recipe.LiveConfig;
 import concord.core.recipe.Lock;
 import concord.core.spi.StoreMemory;
+import concord.core.value.Conversion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,14 +58,14 @@ public interface Store {
 
     /// Sets `key` to an object, converted by [Value#of].
     ///
-    /// @throws ConcordException.InvalidRequest if Jackson cannot serialise it
+    /// @throws ConcordException.InvalidRequest if it would not be read back as it is
     default Written put(String key, Object object) {
         return put(Put.of(key, Value.of(object)));
     }
 
     /// Sets `key` to an object or a [Value], with a TTL or a lease.
     ///
-    /// @throws ConcordException.InvalidRequest if Jackson cannot serialise it
+    /// @throws ConcordException.InvalidRequest if it would not be read back as it is
     /// @since 0.2.0
     default Written put(String key, Object object, Lifetime lifetime) {
         return put(Put.of(key, Value.of(object)).lifetime(lifetime));
@@ -99,7 +100,7 @@ public interface Store {
 
     /// The entries below a prefix as a map of objects.
     default <T> PrefixMap<T> map(String prefix, Class<T> type) {
-        return new PrefixMap<>(this, prefix, Value::of, value -> value.as(type));
+        return new PrefixMap<>(this, prefix, Conversion.of(type));
     }
 
     /// A view of this store that converts objects with the application's codec.

@@ -1,7 +1,6 @@
 package concord.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import concord.core.value.Binding;
 import concord.core.value.Json;
 import concord.core.value.StoredValue;
 import java.nio.ByteBuffer;
@@ -49,7 +48,7 @@ public sealed interface Value permits StoredValue {
 
     /// Returns the value for a JSON tree.
     static Value json(JsonNode tree) {
-        return StoredValue.json(Binding.write(tree));
+        return StoredValue.serialized(tree);
     }
 
     /// Converts an object to a value. A `Value` is returned unchanged and a `byte[]` becomes a raw
@@ -57,17 +56,10 @@ public sealed interface Value permits StoredValue {
     /// number, to JSON. Times and durations become strings such as `2026-12-24T18:00:00Z` and
     /// `PT15M`. A record's package must be open to `com.fasterxml.jackson.databind`.
     ///
-    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize the object
+    /// @throws ConcordException.InvalidRequest if Jackson cannot serialize the object, or would not
+    ///   read it back as it is; the message names the field
     static Value of(Object object) {
-        if (object instanceof Value value) {
-            return value;
-        }
-        if (object instanceof String text) {
-            return StoredValue.json(Json.quote(text));
-        }
-        return object instanceof byte[] bytes
-                ? raw(bytes)
-                : StoredValue.json(Binding.write(object));
+        return StoredValue.converted(object);
     }
 
     /// Returns a raw value with a copy of the given bytes.

@@ -5,6 +5,7 @@ import static java.lang.System.Logger.Level.WARNING;
 
 import concord.core.log.QueuedLogger;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,10 @@ public final class WatchedMap<T> implements AutoCloseable {
     private final String prefix;
     private final Function<Value, T> read;
     private final Map<String, T> objects = new ConcurrentHashMap<>();
+
+    /// The values that the objects were read from. After the start, only the follower uses it.
+    private final Map<String, Value> values = new HashMap<>();
+
     private final List<BiConsumer<String, Optional<T>>> listeners = new CopyOnWriteArrayList<>();
     private final Thread follower;
     private volatile boolean closed;
@@ -50,7 +55,7 @@ public final class WatchedMap<T> implements AutoCloseable {
         this.read = read;
         Page page = list();
         for (Entry entry : page.entries()) {
-            tell(name(entry.key()), Optional.of(entry.value()).map(read));
+            accept(name(entry.key()), Optional.of(entry.value()));
         }
         long next = page.revision() + 1;
         this.follower =
@@ -67,9 +72,10 @@ public final class WatchedMap<T> implements AutoCloseable {
         return new TreeMap<>(objects);
     }
 
-    /// Registers a listener for subsequent changes. It is called sequentially with the name and the
-    /// new object, which is empty after a removal. Listeners should return quickly, because they
-    /// delay further updates. One that throws is logged, and stays registered.
+    /// Registers a listener for subsequent changes of a stored value. It is called sequentially
+    /// with the name and the new object, which is empty after a removal. Listeners should return
+    /// quickly, because they delay further updates. One that throws is logged, and stays
+    /// registered.
     public void onChange(BiConsumer<String, Optional<T>> listener) {
         listeners.add(listener);
     }
@@ -123,30 +129,40 @@ public final class WatchedMap<T> implements AutoCloseable {
             gone.remove(name(entry.key()));
             set(entry.key(), Optional.of(entry));
         }
-        gone.keySet().forEach(name -> tell(name, Optional.empty()));
+        gone.keySet().forEach(name -> accept(name, Optional.empty()));
         return page.revision();
     }
 
+    /// Compares the stored values, because an application's `equals` may compare only an id.
     private void set(Key key, Optional<Entry> entry) {
         String name = name(key);
+        Optional<Value> value = entry.map(Entry::value);
         try {
-            Optional<T> object = entry.map(it -> read.apply(it.value()));
-            if (!object.equals(get(name))) {
-                tell(name, object);
+            if (!value.equals(Optional.ofNullable(values.get(name)))) {
+                accept(name, value);
             }
-        } catch (ConcordException.InvalidRequest e) {
-            LOG.log(WARNING, "'" + key + "' keeps its previous value: " + e.getMessage());
         } catch (RuntimeException | Error e) {
-            LOG.log(WARNING, "'" + key + "' keeps its previous value: its conversion failed.", e);
+            // The exception's message may quote the value, and that may be a secret.
+            LOG.log(
+                    WARNING,
+                    "'%s' keeps its previous value: the conversion threw %s. Read the key to see why."
+                            .formatted(key, e.getClass().getSimpleName()));
+        }
+    }
+
+    private void accept(String name, Optional<Value> value) {
+        Optional<T> object = value.map(read);
+        if (object.isPresent()) {
+            values.put(name, value.orElseThrow());
+            objects.put(name, object.get());
+            tell(name, object);
+        } else if (values.remove(name) != null) {
+            objects.remove(name);
+            tell(name, object);
         }
     }
 
     private void tell(String name, Optional<T> object) {
-        if (object.isPresent()) {
-            objects.put(name, object.get());
-        } else {
-            objects.remove(name);
-        }
         for (BiConsumer<String, Optional<T>> listener : listeners) {
             try {
                 listener.accept(name, object);

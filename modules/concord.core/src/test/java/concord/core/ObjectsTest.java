@@ -79,8 +79,8 @@ class ObjectsTest {
 
         assertEquals(Value.raw(bytes), store.get("bytes").orElseThrow().value());
         assertArrayEquals(bytes, store.get("bytes", byte[].class).orElseThrow());
-        store.put("text", Value.json("\"AQL/\"")); // what is base64 in JSON is read as ever
-        assertArrayEquals(bytes, store.get("text", byte[].class).orElseThrow());
+        store.put("text", "abcd");
+        assertThrows(ConcordException.InvalidRequest.class, () -> store.get("text", byte[].class));
     }
 
     @Test

@@ -97,7 +97,7 @@ class LiveConfigTest {
     }
 
     @Test
-    void onlyADifferentObjectThatFitsIsAnnounced() throws InterruptedException {
+    void onlyAChangeThatFitsIsAnnounced() throws InterruptedException {
         BlockingQueue<Limits> seen = new LinkedBlockingQueue<>();
         AtomicInteger reads = new AtomicInteger();
         Function<ConfigValues, Limits> view =
@@ -112,10 +112,8 @@ class LiveConfigTest {
             config.subscribe(seen::add);
             assertEquals(new Limits(0, 0), seen.take());
             store.put("other/min", 7);
-            store.put("own/unused", 7);
-            Await.until("a read", () -> reads.get() == 2);
             write(5, 1);
-            Await.until("another read", () -> reads.get() == 3);
+            Await.until("a read", () -> reads.get() == 2);
             assertEquals(new Limits(0, 0), config.get());
 
             write(1, 5);

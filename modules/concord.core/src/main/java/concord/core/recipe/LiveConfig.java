@@ -20,6 +20,7 @@ import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,7 +48,7 @@ import java.util.function.Supplier;
 /// It is thread-safe. **The object can be stale,** even after a write of the same thread. Call
 /// [#get] once for values that must fit together.
 ///
-/// @param <T> the type of the object, which should be immutable and have `equals`
+/// @param <T> the type of the object, which should be immutable
 /// @since 0.2.0
 public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
 
@@ -57,6 +58,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
 
     private final Store store;
     private final Function<ConfigValues, T> view;
+    private final Function<Named, ?> visible;
     private final List<String> prefixes;
     private final List<Thread> followers = new ArrayList<>();
     private final List<Consumer<? super T>> listeners = new CopyOnWriteArrayList<>();
@@ -71,12 +73,22 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     /// The revision of the last values that could be converted to an object.
     private long accepted;
 
+    /// What the view could see of those values. An application's `equals` may compare only an id,
+    /// so these decide whether the object has changed.
+    private List<?> source;
+
     private record Read(long revision, ConfigValues values) {}
 
     private LiveConfig(
-            Store store, Function<ConfigValues, T> view, List<String> prefixes, Read first) {
+            Store store,
+            Function<ConfigValues, T> view,
+            Function<Named, ?> visible,
+            List<String> prefixes,
+            Read first) {
         this.store = store;
         this.view = view;
+        this.visible = visible;
+        this.source = first.values().keys().stream().map(visible).toList();
         this.prefixes = prefixes;
         this.current = view.apply(first.values());
         this.revision = first.revision();
@@ -92,16 +104,23 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     /// @param prefixes the prefixes; later ones override earlier ones
     /// @throws ConcordException if the first read fails, or the values do not fit the type
     public static <T> LiveConfig<T> follow(Store store, Class<T> type, String... prefixes) {
-        return follow(store, values -> values.as(type), List.of(prefixes));
+        List<String> all = checked(List.of(prefixes));
+        return new LiveConfig<>(
+                store,
+                values -> values.as(type),
+                it -> Map.entry(it.key(), it.value()),
+                all,
+                read(store, all));
     }
 
-    /// Follows prefixes through a function, which may throw to refuse the values.
+    /// Follows prefixes through a function, which may throw to refuse the values. It also sees
+    /// their revisions, so every write counts as a change.
     ///
     /// @param prefixes the prefixes; later ones override earlier ones
     /// @throws ConcordException if the first read fails
     public static <T> LiveConfig<T> follow(
             Store store, Function<ConfigValues, T> view, List<String> prefixes) {
-        return new LiveConfig<>(store, view, checked(prefixes), read(store, prefixes));
+        return new LiveConfig<>(store, view, it -> it, checked(prefixes), read(store, prefixes));
     }
 
     /// Like [#follow(Store, Function, List)], but starts with no values, and reads them in the
@@ -109,7 +128,7 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     public static <T> LiveConfig<T> followEventually(
             Store store, Function<ConfigValues, T> view, List<String> prefixes) {
         return new LiveConfig<>(
-                store, view, checked(prefixes), new Read(UNREAD, ConfigValues.NONE));
+                store, view, it -> it, checked(prefixes), new Read(UNREAD, ConfigValues.NONE));
     }
 
     private static List<String> checked(List<String> prefixes) {
@@ -125,8 +144,8 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         return current;
     }
 
-    /// Calls a listener with the current object, and then with each different one. Calls never
-    /// overlap, and a slow listener delays the next update.
+    /// Calls a listener with the current object, and then after each change of a stored value.
+    /// Calls never overlap, and a slow listener delays the next update.
     public void subscribe(Consumer<? super T> listener) {
         updating.lock();
         try {
@@ -200,7 +219,9 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
             return;
         }
         accepted = revision;
-        if (!closed && !next.equals(current)) {
+        List<?> seen = values.keys().stream().map(visible).toList();
+        if (!closed && !seen.equals(source)) {
+            source = seen;
             current = next;
             List.copyOf(listeners).forEach(this::tell);
         }

@@ -45,6 +45,26 @@ public final class StoredValue implements Value {
         return new StoredValue(RAW, bytes, bytes.length);
     }
 
+    /// Implements [Value#of].
+    public static StoredValue converted(Object object) {
+        StoredValue value = serialized(object);
+        if (!(object == value || object instanceof String)) {
+            RoundTrip.require(Binding.CODEC, object, value, Object.class);
+        }
+        return value;
+    }
+
+    /// Like [#converted], but does not check that the object can be read back.
+    public static StoredValue serialized(Object object) {
+        if (object instanceof StoredValue value) {
+            return value;
+        }
+        if (object instanceof String text) {
+            return json(Json.quote(text));
+        }
+        return object instanceof byte[] bytes ? raw(bytes.clone()) : json(Binding.write(object));
+    }
+
     /// Wraps a deserialized value without copying the array.
     ///
     /// @param length the uncompressed length
@@ -166,8 +186,15 @@ public final class StoredValue implements Value {
         if (type == byte[].class && !isJson()) {
             return type.cast(bytes());
         }
+        if (type == Value.class) {
+            return type.cast(this);
+        }
         requireJson();
-        return Binding.read(array(), type);
+        byte[] json = array();
+        if (type == byte[].class && json[0] == '"') {
+            throw Json.misfit(type, "it is a text; read it as a String, and decode that");
+        }
+        return Binding.read(json, type);
     }
 
     /// Returns the content as JDK types, which both Jackson 2 and Jackson 3 can serialize.
