@@ -6,9 +6,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import concord.client.policy.Lane;
 import concord.core.ConcordException;
-import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.request.Callbacks;
+import concord.core.request.KeyRequest;
 import concord.core.spi.TraceContext;
 import concord.proto.Transactions;
 import concord.proto.v1.TxnRequest;
@@ -94,16 +94,21 @@ final class AsyncCalls {
     }
 
     /// Queues a write behind the earlier ones of the current thread.
-    <T> CompletableFuture<T> write(Txn txn, Budget budget, Function<TxnResult, T> result) {
+    <T> CompletableFuture<T> write(
+            KeyRequest.Execute execute, Budget budget, Function<TxnResult, T> result) {
         TxnRequest request;
         try {
-            request = Transactions.message(txn);
+            request = Transactions.message(execute);
         } catch (ConcordException e) {
             return CompletableFuture.failedFuture(e);
         }
         var write =
                 new Pipeline.Write(
-                        request, txn.onlyReads(), budget, traces.now(), new CompletableFuture<>());
+                        request,
+                        execute.txn().onlyReads(),
+                        budget,
+                        traces.now(),
+                        new CompletableFuture<>());
         CompletableFuture<T> done =
                 write.answer().thenApply(it -> result.apply(Transactions.result(it)));
         enter(bytes(write), budget);

@@ -76,7 +76,9 @@ record RemoteKeys(Remote remote) {
                     remote.read(QueryGrpc.getCountMethod(), message(query)).getCount();
             case KeyRequest.DeleteFound(Query query) ->
                     new Changed(
-                            remote.write(QueryGrpc.getDeleteMethod(), Ranges.message(query).build())
+                            remote.write(
+                                            QueryGrpc.getDeleteMethod(),
+                                            Ranges.message(query).setAll(query.isWhole()).build())
                                     .getDeleted(),
                             0);
             case KeyRequest.Explain(Query query) -> explain(query);
@@ -125,11 +127,12 @@ record RemoteKeys(Remote remote) {
         return remote.async().write(txn(write), budget, it -> result(write, it));
     }
 
-    /// A write of one key is sent as a transaction, whose response has room for a failed condition.
-    private static Txn txn(KeyRequest.Update<?> write) {
+    /// A write of one key is sent as a bulk, whose response has room for a failed condition.
+    private static KeyRequest.Execute txn(KeyRequest.Update<?> write) {
         return switch (write) {
-            case KeyRequest.Write<?>(var mutation) -> Txn.of(mutation);
-            case KeyRequest.Execute(Txn txn) -> txn;
+            case KeyRequest.Write<?>(var mutation) ->
+                    new KeyRequest.Execute(Txn.of(mutation), true);
+            case KeyRequest.Execute execute -> execute;
         };
     }
 
@@ -142,13 +145,13 @@ record RemoteKeys(Remote remote) {
             return List.of(); // nothing to do takes no revision, and no wait
         }
         Txn txn = Txn.of(operations.toArray(Operation[]::new));
-        return execute(txn).results();
+        return execute(new KeyRequest.Execute(txn, true)).results();
     }
 
-    private TxnResult execute(Txn txn) {
-        TxnRequest request = Transactions.message(txn);
+    private TxnResult execute(KeyRequest.Execute execute) {
+        TxnRequest request = Transactions.message(execute);
         return Transactions.result(
-                txn.onlyReads()
+                execute.txn().onlyReads()
                         ? remote.read(KvGrpc.getTxnMethod(), request)
                         : remote.write(KvGrpc.getTxnMethod(), request));
     }

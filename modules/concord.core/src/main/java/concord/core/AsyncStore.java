@@ -71,7 +71,13 @@ public interface AsyncStore {
     @CheckReturnValue
     @SuppressWarnings("unchecked") // a mutation names the type of its result
     default <R extends Mutation.Effect> CompletableFuture<R> apply(Mutation<R> mutation) {
-        return txn(Txn.of(mutation)).thenApply(result -> (R) result.results().getFirst());
+        return (CompletableFuture<R>)
+                switch (mutation) {
+                    case Put put -> put(put);
+                    case Delete delete -> delete(delete);
+                    case Touch touch -> touch(touch);
+                    case Amend amend -> txn(Txn.of(amend)).thenApply(it -> it.results().getFirst());
+                };
     }
 
     /// Executes a transaction.

@@ -68,7 +68,7 @@ public sealed interface Condition {
     record Numbered(Target target, Comparison comparison, long operand) implements Condition {}
 
     /// Compares the value. Values of different types are unequal and unordered. Raw values are
-    /// ordered as unsigned bytes and strings by code point; objects and arrays are unordered.
+    /// ordered as unsigned bytes, and JSON as in a [Predicate]; objects and arrays are unordered.
     ///
     /// @param comparison the operator
     /// @param operand the right-hand operand

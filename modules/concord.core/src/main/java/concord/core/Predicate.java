@@ -2,9 +2,7 @@ package concord.core;
 
 import concord.core.query.Pointer;
 import concord.core.query.PredicateJson;
-import concord.core.value.TimeText;
 import java.util.List;
-import java.util.Optional;
 
 /// A test on a JSON document, whose fields are addressed by JSON Pointer (RFC 6901).
 ///
@@ -12,8 +10,11 @@ import java.util.Optional;
 /// matches only `!=` or through [#not]. Raw values match only through [#includingRaw].
 ///
 /// Numbers are compared by exact value (`1` equals `1.0`) and strings by code point; `false` is
-/// less than `true`. Objects and arrays support equality but are unordered. An `Instant` or a
-/// `Duration` is a string, which does not sort by time: to order them, store numbers.
+/// less than `true`. Objects and arrays support equality but are unordered.
+///
+/// Dates, times and durations in ISO 8601, as `java.time` values are stored, compare as times. If
+/// an order that decides a request cannot be known, as between an `Instant` and a `LocalDateTime`
+/// of the same day, the request fails with [ConcordException.InvalidRequest].
 ///
 /// ```java
 /// Predicate adultAdmin = Predicate.field("/age", Comparison.GREATER_OR_EQUAL, Value.of(18))
@@ -27,24 +28,12 @@ public sealed interface Predicate {
     /// The maximum number of values in an [In].
     int MAX_VALUES = 500;
 
-    /// Matches if a field satisfies a comparison. A `ZonedDateTime` also equals the same time and
-    /// offset without a zone.
+    /// Matches if a field satisfies a comparison.
     ///
     /// @throws ConcordException.InvalidRequest if `pointer` is not a JSON Pointer, or the operand
     ///   is raw bytes
     static Predicate field(String pointer, Comparison comparison, Value operand) {
-        Predicate test = new Compare(pointer, comparison, operand);
-        // Up to 0.6.0, a ZonedDateTime was stored without its zone.
-        Optional<Value> older =
-                comparison == Comparison.EQUAL || comparison == Comparison.NOT_EQUAL
-                        ? TimeText.withoutZone(operand)
-                        : Optional.empty();
-        return older.map(it -> new Compare(pointer, comparison, it))
-                .map(it ->
-                        comparison == Comparison.EQUAL
-                                ? in(pointer, List.of(operand, it.operand()))
-                                : test.and(it))
-                .orElse(test);
+        return new Compare(pointer, comparison, operand);
     }
 
     /// Matches if a field equals the operand.

@@ -45,12 +45,21 @@ public record Put(
     /// @throws ConcordException.InvalidRequest if it is not positive or exceeds
     ///   [Lifetime#LONGEST_TTL]
     public Put ttl(Duration ttl) {
-        return lifetime(Lifetime.ttl(ttl));
+        return withSole(Lifetime.ttl(ttl));
     }
 
     /// A copy that attaches the key to a lease.
     public Put lease(long id) {
-        return lifetime(Lifetime.lease(id));
+        return withSole(Lifetime.lease(id));
+    }
+
+    private Put withSole(Lifetime next) {
+        if (!lifetime.equals(Lifetime.UNLIMITED) && lifetime.getClass() != next.getClass()) {
+            throw new ConcordException.InvalidRequest(
+                    "a key can have a TTL or a lease, but not both; to replace one by the other,"
+                            + " call lifetime(…)");
+        }
+        return lifetime(next);
     }
 
     /// A copy with this lifetime.

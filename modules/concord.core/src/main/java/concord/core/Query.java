@@ -3,7 +3,6 @@ package concord.core;
 import concord.core.query.KeyPattern;
 import concord.core.query.PredicateJson;
 import concord.core.query.QueryJson;
-import concord.core.query.Trivial;
 import concord.core.value.Utf8;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -12,6 +11,9 @@ import java.util.stream.Stream;
 
 /// An immutable query that selects entries by key and content. An entry must match all given
 /// filters. Offset and limit apply after filtering, and results are in key order.
+///
+/// A second [#where] adds to the first. A second filter on keys of the same kind throws
+/// [ConcordException.InvalidRequest], since a query holds only one.
 ///
 /// @param prefix the required key prefix
 /// @param suffix the required key suffix
@@ -41,13 +43,35 @@ public record Query(
         boolean keysOnly,
         OptionalLong revision) {
 
+    private static final Query ALL =
+            new Query(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    0,
+                    OptionalInt.empty(),
+                    Optional.empty(),
+                    false,
+                    OptionalLong.empty());
+
     /// Validates the limit, offset, revision and pattern.
     ///
-    /// @throws ConcordException.InvalidRequest if any of them is invalid
+    /// @throws ConcordException.InvalidRequest if any of them is invalid, or there is both an
+    ///   offset and a cursor
     public Query {
         if (offset < 0) {
             throw new ConcordException.InvalidRequest(
                     "offset is " + offset + "; it must not be negative");
+        }
+        if (offset > 0 && after.isPresent()) {
+            throw new ConcordException.InvalidRequest(
+                    "the query has an offset and a cursor, so each page would skip entries; give the"
+                            + " offset only for the first page");
         }
         if (limit.isPresent() && limit.getAsInt() < 1) {
             throw new ConcordException.InvalidRequest(
@@ -63,22 +87,10 @@ public record Query(
         prefix.ifPresent(Range::prefix);
     }
 
-    /// Returns a query that matches every entry.
+    /// Returns a query that matches every entry. It is the only query without a filter that
+    /// [Store#deleteWhere] accepts.
     public static Query all() {
-        return new Query(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                0,
-                OptionalInt.empty(),
-                Optional.empty(),
-                false,
-                OptionalLong.empty());
+        return ALL;
     }
 
     /// Returns whether this query matches every entry, disregarding offset and limit.
@@ -87,20 +99,6 @@ public record Query(
                 && from.isEmpty()
                 && to.isEmpty()
                 && where.isEmpty();
-    }
-
-    /// Returns whether this query has filters, but none that has an effect. Examples are an empty
-    /// prefix and an `and` of no predicates, as a script makes them from an unset variable or an
-    /// empty list.
-    public boolean isWholeByMistake() {
-        return (texts().findAny().isPresent() || where.isPresent())
-                && Stream.of(prefix, suffix, contains)
-                        .flatMap(Optional::stream)
-                        .allMatch(String::isEmpty)
-                && pattern.map(Trivial::matchesEveryKey).orElse(true)
-                && from.isEmpty()
-                && to.isEmpty()
-                && where.map(it -> Trivial.isAlways(true, it)).orElse(true);
     }
 
     private Stream<String> texts() {
@@ -154,9 +152,21 @@ public record Query(
         return builder(this).range(first, last).build();
     }
 
-    /// Returns a copy with the given predicate on values.
+    /// Returns a copy whose values must satisfy this predicate too.
+    ///
+    /// @throws ConcordException.InvalidRequest if only one of the predicates includes raw values
     public Query where(Predicate predicate) {
-        return builder(this).where(predicate).build();
+        return builder(this).where(where.map(it -> both(it, predicate)).orElse(predicate)).build();
+    }
+
+    private static Predicate both(Predicate first, Predicate next) {
+        if (first instanceof Predicate.IncludingRaw(var one)
+                && next instanceof Predicate.IncludingRaw(var other)) {
+            return both(one, other).includingRaw();
+        }
+        return first instanceof Predicate.And(var all)
+                ? new Predicate.And(Stream.concat(all.stream(), Stream.of(next)).toList())
+                : first.and(next);
     }
 
     /// Returns a copy with the opposite order.
@@ -175,6 +185,8 @@ public record Query(
     }
 
     /// Returns a copy that starts after `cursor`, the last key of the previous page.
+    ///
+    /// @throws ConcordException.InvalidRequest if the query has an offset
     public Query after(Key cursor) {
         return builder(this).after(cursor).build();
     }
@@ -223,29 +235,39 @@ public record Query(
             revision = query.revision;
         }
 
+        private static <T> Optional<T> sole(String name, Optional<T> given, T next) {
+            if (given.isPresent() && !given.get().equals(next)) {
+                throw new ConcordException.InvalidRequest(
+                        "the query already has the filter '"
+                                + name
+                                + "', and can have only one; state both in one pattern or range");
+            }
+            return Optional.of(next);
+        }
+
         Builder prefix(String text) {
             prefix = Optional.of(text);
             return this;
         }
 
         Builder suffix(String text) {
-            suffix = Optional.of(text);
+            suffix = sole("suffix", suffix, text);
             return this;
         }
 
         Builder contains(String text) {
-            contains = Optional.of(text);
+            contains = sole("contains", contains, text);
             return this;
         }
 
         Builder pattern(String expression) {
-            pattern = Optional.of(expression);
+            pattern = sole("pattern", pattern, expression);
             return this;
         }
 
         Builder range(Key first, Key last) {
-            from = Optional.of(first);
-            to = Optional.of(last);
+            from = sole("range", from, first);
+            to = sole("range", to, last);
             return this;
         }
 

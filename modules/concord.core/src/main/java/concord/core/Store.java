@@ -142,7 +142,7 @@ public interface Store {
     @CheckReturnValue
     @SuppressWarnings("unchecked") // a mutation names the type of its result
     default <R extends Mutation.Effect> R apply(Mutation<R> mutation) {
-        return (R) txn(Txn.of(mutation)).results().getFirst();
+        return (R) bulk(List.of(mutation)).getFirst();
     }
 
     /// The entry of `key` at a past revision, or empty if it was absent then.
@@ -187,8 +187,9 @@ public interface Store {
     @CheckReturnValue
     List<Result> bulk(List<? extends Operation> operations);
 
-    /// Executes a transaction. Each branch has the size limits of [#bulk].
+    /// Executes a transaction, whole or not at all. Each branch has the size limits of [#bulk].
     ///
+    /// @throws ConcordException.ConditionFailed if one of its writes fails by its own condition
     /// @throws ConcordException.BatchTooLarge beyond `batch.max` compares or operations, or 64 MiB
     ///   of results
     @CheckReturnValue
@@ -226,8 +227,8 @@ public interface Store {
     /// Deletes all results of a query, at one revision. The keys in the query must be text.
     ///
     /// @return the number of entries deleted
-    /// @throws ConcordException.InvalidRequest if the query has an offset, a limit, a cursor or a
-    ///   revision
+    /// @throws ConcordException.InvalidRequest if the query has an offset, a limit, a cursor, a
+    ///   revision or a filter without effect; or if it has no filter, and is not [Query#all]
     long deleteWhere(Query query);
 
     /// The plan of a query: the index that it uses, or the range that it scans.

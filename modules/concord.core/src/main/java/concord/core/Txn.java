@@ -10,6 +10,10 @@ import java.util.stream.Stream;
 /// otherwise the `failure` operations do. Operations run in order and see the effects of earlier
 /// ones. All writes share one revision.
 ///
+/// It takes effect whole or not at all. If the condition of one of its writes does not hold, or a
+/// key that it touches beside other writes is absent, it writes nothing and fails with
+/// [ConcordException.ConditionFailed]. For writes that may fail one by one, use [Store#bulk].
+///
 /// An operation may itself be a transaction. All compares, including nested ones, see the state
 /// before the first operation.
 ///
@@ -140,14 +144,18 @@ public record Txn(
         return and(Key.of(key), condition);
     }
 
-    /// Returns a copy that runs the given operations if all compares hold.
+    /// Returns a copy that also runs the given operations if all compares hold.
     public Txn then(Operation... operations) {
-        return new Txn(compares, List.of(operations), failure, idempotencyKey);
+        return new Txn(compares, joined(success, operations), failure, idempotencyKey);
     }
 
-    /// Returns a copy that runs the given operations if any compare fails.
+    /// Returns a copy that also runs the given operations if any compare fails.
     public Txn otherwise(Operation... operations) {
-        return new Txn(compares, success, List.of(operations), idempotencyKey);
+        return new Txn(compares, success, joined(failure, operations), idempotencyKey);
+    }
+
+    private static List<Operation> joined(List<Operation> first, Operation... more) {
+        return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
 
     /// Returns whether both branches are read-only.

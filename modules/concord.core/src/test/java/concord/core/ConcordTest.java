@@ -41,6 +41,6 @@ class ConcordTest {
     @Test
     void itReportsTheVersionsOfItsFormats() {
         assertEquals(Set.of("backup", "command", "snapshot"), Concord.formats().keySet());
-        assertEquals(List.of(1, 8, 9), List.copyOf(Concord.formats().values()));
+        assertEquals(List.of(1, 9, 10), List.copyOf(Concord.formats().values()));
     }
 }

@@ -147,8 +147,12 @@ public final class TxnFields {
 
     private static DeleteRange deleteRange(JsonSlice item, JsonFields details) {
         details.only(Set.of("prefix", "from", "to", "all", PutFields.RETURN_PREVIOUS));
+        // A bound that is null is refused: without it, the delete would reach further.
         Range range =
-                Ranges.of(text(details, "prefix"), text(details, "from"), text(details, "to"));
+                Ranges.of(
+                        details.optional("prefix").map(JsonSlice::text),
+                        details.optional("from").map(JsonSlice::text),
+                        details.optional("to").map(JsonSlice::text));
         if (range.isWhole() != details.flag("all")) {
             throw item.refused(
                     "needs either a prefix or bounds that are not empty, or \"all\": true");

@@ -1,8 +1,10 @@
 package concord.proto;
 
+import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Txn;
 import concord.core.TxnResult;
+import concord.core.request.KeyRequest;
 import concord.proto.v1.Compare;
 import concord.proto.v1.TxnRequest;
 import concord.proto.v1.TxnResponse;
@@ -16,6 +18,10 @@ public final class Transactions {
 
     /// A transaction as a message.
     public static TxnRequest message(Txn txn) {
+        return builder(txn).build();
+    }
+
+    private static TxnRequest.Builder builder(Txn txn) {
         var request = TxnRequest.newBuilder();
         txn.success().forEach(it -> request.addSuccess(Operations.message(it)));
         txn.failure().forEach(it -> request.addFailure(Operations.message(it)));
@@ -29,7 +35,34 @@ public final class Transactions {
                                             .setCondition(condition)));
         }
         txn.idempotencyKey().ifPresent(request::setIdempotencyKey);
-        return request.build();
+        return request;
+    }
+
+    /// A request as a message.
+    public static TxnRequest message(KeyRequest.Execute request) {
+        return builder(request.txn()).setBulk(request.isBulk()).build();
+    }
+
+    /// The request that a message has.
+    ///
+    /// @param hasTicket whether it is a write of a session
+    public static KeyRequest.Execute request(TxnRequest message, boolean hasTicket) {
+        Txn txn = txn(message);
+        boolean isPlain =
+                txn.compares().isEmpty()
+                        && txn.failure().isEmpty()
+                        && txn.idempotencyKey().isEmpty();
+        if (message.getBulk() && !isPlain) {
+            throw Unknown.request(
+                    "a bulk has compares, a failure branch or an idempotency_key; leave them out, or send a transaction");
+        }
+        // Fallback for 0.7.0: its Java client sends the write of one key like this.
+        boolean isSingle =
+                !message.hasBulk()
+                        && hasTicket
+                        && isPlain
+                        && KeyRequest.only(txn) instanceof Mutation<?>;
+        return new KeyRequest.Execute(txn, message.getBulk() || isSingle);
     }
 
     /// The transaction that a message has.

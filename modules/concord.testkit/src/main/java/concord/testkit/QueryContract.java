@@ -55,7 +55,7 @@ public abstract class QueryContract extends StoreContract {
 
         Query adults = Query.withPrefix("user/").where(ADULTS.includingRaw());
         assertEquals(List.of("user/ann", "user/cid", "user/dan"), keys(store().query(adults)));
-        assertEquals(2, store().deleteWhere(adults.where(ADULTS)));
+        assertEquals(2, store().deleteWhere(Query.withPrefix("user/").where(ADULTS)));
         assertEquals(1, store().deleteWhere(adults));
     }
 
@@ -248,6 +248,7 @@ public abstract class QueryContract extends StoreContract {
                         always.includingRaw(),
                         never.not(),
                         ADULTS.or(always),
+                        ADULTS.and(always),
                         ADULTS.and(never).not(),
                         Predicate.in("/age", List.of()).not(),
                         Predicate.exists(""))) {
@@ -261,7 +262,7 @@ public abstract class QueryContract extends StoreContract {
         }
         assertEquals(0, store().deleteWhere(Query.all().where(never)));
         assertEquals(0, store().deleteWhere(Query.all().pattern("^$")));
-        assertEquals(3, store().deleteWhere(Query.all().where(ADULTS.and(always))));
+        assertEquals(3, store().deleteWhere(Query.all().where(ADULTS.or(never))));
     }
 
     private static List<String> keys(Page page) {

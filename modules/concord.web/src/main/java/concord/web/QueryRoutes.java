@@ -21,12 +21,15 @@ import concord.web.http.Route;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 
 /// Routes to run, count, explain and delete by queries.
 final class QueryRoutes {
 
     private static final String WITH_TTL = "with_ttl";
     private static final String FORM = "{\"prefix\": …, \"where\": …}";
+    private static final String CURSOR = "cursor";
+    private static final String ALL = "all";
 
     private final RequestResolver resolver;
 
@@ -61,7 +64,10 @@ final class QueryRoutes {
     }
 
     private Answer delete(Exchange exchange) {
-        long deleted = resolver.store(exchange).deleteWhere(query(exchange));
+        JsonFields fields = resolver.json(exchange, FORM);
+        Query query = query(fields, Set.of(CURSOR, ALL));
+        boolean isAll = fields.flag(ALL) && query.equals(Query.all());
+        long deleted = resolver.store(exchange).deleteWhere(isAll ? Query.all() : query);
         return Answer.ok(data -> data.number("deleted", deleted));
     }
 
@@ -87,16 +93,21 @@ final class QueryRoutes {
         return ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8));
     }
 
+    private Query query(Exchange exchange) {
+        return query(resolver.json(exchange, FORM), Set.of(CURSOR));
+    }
+
     /// Parses the query in the body. The HTTP cursor can encode any key, unlike the cursor of
     /// [Query#parse], which is a text key.
-    private Query query(Exchange exchange) {
-        JsonFields fields = resolver.json(exchange, FORM);
+    ///
+    /// @param own the fields that only HTTP has
+    private static Query query(JsonFields fields, Set<String> own) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         RequestParts parts = new RequestParts();
         fields.all().forEach((name, slice) -> tree.set(name, slice.predicate(parts).json()));
-        tree.remove("cursor");
+        tree.remove(own);
         Query query = Query.parse(Value.json(tree).toString());
-        return fields.given("cursor")
+        return fields.given(CURSOR)
                 .map(cursor -> query.after(Ranges.key(cursor.text())))
                 .orElse(query);
     }

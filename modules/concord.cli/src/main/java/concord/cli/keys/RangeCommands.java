@@ -166,24 +166,10 @@ public final class RangeCommands {
         call.atMostOneOf(COUNT, EXPLAIN, DELETE);
         Query query = wanted(call);
         if (call.flag(RawValues.INCLUDE) && query.where().isPresent()) {
-            query = query.where(query.where().get().includingRaw());
+            query = RawValues.included(query);
         }
         if (call.flag(DELETE)) {
             query.pattern().ifPresent(Globs::check);
-        }
-        if (call.flag(DELETE) && (query.isWhole() || query.isWholeByMistake()) && !call.flag(ALL)) {
-            throw new UsageException(
-                    DELETE
-                            + " without a filter that has an effect would delete every key; add "
-                            + ALL
-                            + (query.isWhole() ? "" : ", and leave the filters out,")
-                            + " to confirm");
-        }
-        if (call.flag(DELETE) && query.prefix().equals(Optional.of("")) && !call.flag(ALL)) {
-            throw new UsageException(
-                    "the prefix is empty, so "
-                            + DELETE
-                            + " would search the whole store; leave the prefix out if that is meant");
         }
         Store store = call.store();
         if (call.flag(COUNT)) {
@@ -195,7 +181,9 @@ public final class RangeCommands {
             return tellPlan(call, store.explain(query));
         }
         if (call.flag(DELETE)) {
-            long deleted = store.deleteWhere(query.isWhole() ? Query.all() : query);
+            long deleted =
+                    store.deleteWhere(
+                            call.flag(ALL) && query.equals(Query.all()) ? Query.all() : query);
             Globs.explainIfNone(call, query.prefix(), deleted);
             RawValues.explainSkipped(call, query, deleted);
             call.answer()

@@ -56,7 +56,17 @@ final class RawValues {
         }
     }
 
+    /// Returns a query whose predicate tests raw values too.
+    static Query included(Query query) {
+        return included(query, query.offset(), query.limit(), query.keysOnly());
+    }
+
     private static Query sample(Query query) {
+        return included(
+                query, 0, OptionalInt.of(Math.min(SAMPLE, query.limit().orElse(SAMPLE))), false);
+    }
+
+    private static Query included(Query query, int offset, OptionalInt limit, boolean keysOnly) {
         return new Query(
                 query.prefix(),
                 query.suffix(),
@@ -66,10 +76,10 @@ final class RawValues {
                 query.to(),
                 query.where().map(Predicate::includingRaw),
                 query.descending(),
-                0,
-                OptionalInt.of(Math.min(SAMPLE, query.limit().orElse(SAMPLE))),
+                offset,
+                limit,
                 query.after(),
-                false,
+                keysOnly,
                 query.revision());
     }
 }

@@ -7,6 +7,8 @@ import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.command.Command;
+import concord.core.machine.FirstLock;
+import concord.core.machine.Gap;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Attribute;
 import concord.core.request.Context;
@@ -19,12 +21,13 @@ import java.util.List;
 /// Revisions never go back, so a backup that is ahead of the store proves a loss. New writes soon
 /// overtake it, so an attribute keeps its name for every later leader. A restore replaces the
 /// attributes, and with them the finding. A store that began with a [FirstHistory] is ahead of all
-/// backups at once, so there a backup from below that history proves the loss. Not thread-safe.
+/// backups at once, so there a backup from below that history proves the loss. So does one from the
+/// revisions that the store has skipped at its [FirstLock]. Not thread-safe.
 final class LostData {
 
     private static final String ATTRIBUTE = "backup/ahead";
 
-    /// Only a new history takes an unwritten store this far at once.
+    /// Only a new history takes the oldest revision of an unwritten store this far at once.
     private static final long RESTORED_REVISION = 1_000_000_000;
 
     private final LocalBackups backups;
@@ -64,8 +67,11 @@ final class LostData {
         save();
         String last = unsaved.isEmpty() ? saved() : unsaved;
         long first = FirstHistory.revision(machine);
+        Gap skipped = FirstLock.gap(machine.attributes());
         for (Backup backup : withData) {
-            if (backup.name().compareTo(last) <= 0 || backup.revision() < first) {
+            if (backup.name().compareTo(last) <= 0
+                    || backup.revision() < first
+                    || skipped.contains(backup.revision())) {
                 throw new ConcordException.ConditionFailed(
                         backup.name()
                                 + " in "
@@ -90,7 +96,7 @@ final class LostData {
     /// Saves the finding of an unwritten store once it has been written.
     void save() {
         if (!unsaved.isEmpty() && !isUnwritten()) {
-            if (revision() < RESTORED_REVISION) {
+            if (machine.oldestRevision() < RESTORED_REVISION) {
                 remember(unsaved);
             }
             unsaved = "";

@@ -26,19 +26,23 @@ import java.util.function.Function;
 /// | 6 | permits, new histories, bounds on work, predicates and indexes that include raw values |
 /// | 7 | a grant together with a put; a new history starts below 10^14 |
 /// | 8 | client sessions; an idempotency key records refusals, and ignores all compression |
+/// | 9 | whole transactions; times compare as times; the first lock skips revisions |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
 public final class Codec {
 
     /// The newest format that is read, and written where all members read it.
-    public static final int FORMAT = 8;
+    public static final int FORMAT = 9;
 
     /// The first format with permits, new histories and bounds on the work of a command.
     public static final int BOUNDED_FORMAT = 6;
 
     /// The first format with client sessions, and with the rules for idempotency keys above.
     public static final int SESSION_FORMAT = 8;
+
+    /// The first format with whole transactions, the order of times, and a gap at the first lock.
+    public static final int WHOLE_FORMAT = 9;
 
     /// The oldest format that is read.
     public static final int OLDEST_FORMAT = 1;
@@ -57,6 +61,7 @@ public final class Codec {
     private static final byte GRANT_AND_PUT = 25;
     private static final byte OPEN_SESSION = 26;
     private static final byte NUMBERED = 27;
+    private static final byte TRANSACT_WHOLE = 28;
 
     private Codec() {}
 
@@ -84,8 +89,8 @@ public final class Codec {
     private static void write(Sink sink, Command command) {
         switch (command) {
             case Command.Write(var mutation) -> Operations.write(sink, mutation);
-            case Command.Transact(var txn) -> {
-                sink.putByte(TRANSACT);
+            case Command.Transact(var txn, boolean isWhole) -> {
+                sink.putByte(isWhole ? TRANSACT_WHOLE : TRANSACT);
                 Operations.writeTxn(sink, txn);
             }
             case Command.Tick(long compactTo) -> {
@@ -169,7 +174,9 @@ public final class Codec {
                 source,
                 tag ->
                         switch (tag) {
-                            case TRANSACT -> new Command.Transact(Operations.readTxn(source, 1));
+                            case TRANSACT, TRANSACT_WHOLE ->
+                                    new Command.Transact(
+                                            Operations.readTxn(source, 1), tag == TRANSACT_WHOLE);
                             case TICK -> new Command.Tick(source.getLong());
                             case DELETE_WHERE -> new Command.DeleteWhere(readQuery(source));
                             case CREATE_INDEX ->

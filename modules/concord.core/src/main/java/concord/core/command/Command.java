@@ -15,6 +15,7 @@ import concord.core.Query;
 import concord.core.Range;
 import concord.core.Touch;
 import concord.core.Txn;
+import concord.core.query.TimeFilter;
 import concord.core.request.Attribute;
 import concord.core.request.Permit;
 import concord.core.request.Ticket;
@@ -50,7 +51,7 @@ public sealed interface Command
             case Grant grant -> true;
             case GrantChosen grantChosen -> true;
             case GrantAndPut grantAndPut -> true;
-            case Transact(Txn txn) -> addsData(txn);
+            case Transact transact -> addsData(transact.txn());
             case Permitted(var permit, Command command) -> command.addsData();
             case Numbered(var ticket, Command command) -> command.addsData();
             // A client needs a session to delete.
@@ -100,7 +101,7 @@ public sealed interface Command
         if (this instanceof Numbered(var ticket, Command command)) {
             return command.isFlat();
         }
-        if (this instanceof Transact(Txn txn)) {
+        if (this instanceof Transact(Txn txn, boolean isWhole)) {
             return txn.compares().stream().allMatch(it -> isFlat(it.condition()))
                     && Stream.concat(txn.success().stream(), txn.failure().stream())
                             .allMatch(it -> isFlat(it));
@@ -137,10 +138,28 @@ public sealed interface Command
     }
 
     /// Writes one key.
-    record Write(Mutation<?> mutation) implements Command {}
+    record Write(Mutation<?> mutation) implements Command {
+        @Override
+        public int format() {
+            return TimeFilter.isIn(mutation.condition()) ? Codec.WHOLE_FORMAT : 0;
+        }
+    }
 
     /// Executes operations at one revision.
-    record Transact(Txn txn) implements Command {}
+    ///
+    /// @param isWhole whether a write that fails by itself refuses the whole command
+    record Transact(Txn txn, boolean isWhole) implements Command {
+
+        /// A write that fails affects no other.
+        public Transact(Txn txn) {
+            this(txn, false);
+        }
+
+        @Override
+        public int format() {
+            return isWhole || Steps.compareTimes(txn) ? Codec.WHOLE_FORMAT : 0;
+        }
+    }
 
     /// Advances log time, which expires keys and leases, and compacts history.
     ///
@@ -148,7 +167,12 @@ public sealed interface Command
     record Tick(long compactTo) implements Command {}
 
     /// Removes every entry that a query finds, at one revision.
-    record DeleteWhere(Query query) implements Command {}
+    record DeleteWhere(Query query) implements Command {
+        @Override
+        public int format() {
+            return query.where().filter(TimeFilter::isIn).isPresent() ? Codec.WHOLE_FORMAT : 0;
+        }
+    }
 
     /// Creates an index.
     record CreateIndex(Index index) implements Command {}
@@ -220,7 +244,7 @@ public sealed interface Command
         /// @throws ConcordException.InvalidRequest if the command cannot be part of a session
         public Numbered {
             // A caller that may only read must not be able to fill the store with replies.
-            boolean onlyReads = command instanceof Transact(Txn txn) && txn.onlyReads();
+            boolean onlyReads = command instanceof Transact it && it.txn().onlyReads();
             if (onlyReads || command instanceof OpenSession || command instanceof RestoreCommand) {
                 throw new ConcordException.InvalidRequest(
                         "this call changes no data, so it cannot be part of a session; send it without a ticket");
@@ -229,7 +253,7 @@ public sealed interface Command
 
         @Override
         public int format() {
-            return Codec.SESSION_FORMAT;
+            return Math.max(Codec.SESSION_FORMAT, command.format());
         }
     }
 

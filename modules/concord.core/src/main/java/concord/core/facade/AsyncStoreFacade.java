@@ -23,7 +23,6 @@ record AsyncStoreFacade(Handler handler, Context context) implements AsyncStore 
 
     @Override
     public <R extends Mutation.Effect> CompletableFuture<R> apply(Mutation<R> mutation) {
-        TimeOrder.check(handler, mutation);
         return handler.begin(new KeyRequest.Write<>(mutation), context);
     }
 
@@ -49,7 +48,6 @@ record AsyncStoreFacade(Handler handler, Context context) implements AsyncStore 
 
     @Override
     public CompletableFuture<TxnResult> txn(Txn txn) {
-        TimeOrder.check(handler, txn);
         return handler.begin(new KeyRequest.Execute(txn), context);
     }
 }

@@ -37,14 +37,12 @@ record IndexesFacade(Handler handler, Context context) implements Indexes {
 
     @Override
     public Stream<Entry> stream(String name, Value from, Value to) {
-        TimeOrder.checkLookup(handler, name, from, to);
         return handler.handle(
                 new IndexRequest.LookUp(name, from, to, OptionalLong.empty()), context);
     }
 
     @Override
     public Stream<Entry> stream(String name, Value from, Value to, long revision) {
-        TimeOrder.checkLookup(handler, name, from, to);
         return handler.handle(
                 new IndexRequest.LookUp(name, from, to, OptionalLong.of(revision)), context);
     }

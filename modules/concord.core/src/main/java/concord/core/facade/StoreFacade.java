@@ -53,7 +53,6 @@ public record StoreFacade(Handler handler, Context context) implements Store {
 
     @Override
     public <R extends Mutation.Effect> R apply(Mutation<R> mutation) {
-        TimeOrder.check(handler, mutation);
         return ask(new KeyRequest.Write<>(mutation));
     }
 
@@ -89,13 +88,11 @@ public record StoreFacade(Handler handler, Context context) implements Store {
 
     @Override
     public List<Result> bulk(List<? extends Operation> operations) {
-        operations.forEach(it -> TimeOrder.check(handler, it));
         return ask(new KeyRequest.ExecuteAll(List.copyOf(operations)));
     }
 
     @Override
     public TxnResult txn(Txn txn) {
-        TimeOrder.check(handler, txn);
         return ask(new KeyRequest.Execute(txn));
     }
 
@@ -116,22 +113,22 @@ public record StoreFacade(Handler handler, Context context) implements Store {
 
     @Override
     public Page query(Query query) {
-        return ask(new KeyRequest.Find(TimeOrder.checked(handler, query)));
+        return ask(new KeyRequest.Find(query));
     }
 
     @Override
     public Stream<Entry> stream(Query query) {
-        return ask(new KeyRequest.StreamFound(TimeOrder.checked(handler, query)));
+        return ask(new KeyRequest.StreamFound(query));
     }
 
     @Override
     public long count(Query query) {
-        return ask(new KeyRequest.CountFound(TimeOrder.checked(handler, query)));
+        return ask(new KeyRequest.CountFound(query));
     }
 
     @Override
     public long deleteWhere(Query query) {
-        return ask(new KeyRequest.DeleteFound(TimeOrder.checked(handler, query))).count();
+        return ask(new KeyRequest.DeleteFound(query)).count();
     }
 
     @Override

@@ -68,7 +68,7 @@ record Authorizer(Handler next, Caller caller) {
             case KeyRequest.Write<?>(var mutation) -> check(List.of(mutation), context);
             case KeyRequest.Read(Key key) -> caller.require(READ, key);
 
-            case KeyRequest.Execute(Txn txn) -> check(txn, context);
+            case KeyRequest.Execute(Txn txn, boolean isBulk) -> check(txn, context);
             case KeyRequest.ExecuteAll(List<Operation> operations) -> {
                 caller.requireValid();
                 check(operations, context);
@@ -322,8 +322,10 @@ record Authorizer(Handler next, Caller caller) {
     /// see each other's results nor conflict.
     @SuppressWarnings("unchecked") // a transaction takes the place of one
     private <R> Request<R> own(Request<R> request) {
-        return request instanceof KeyRequest.Execute(Txn txn) && txn.idempotencyKey().isPresent()
-                ? (Request<R>) new KeyRequest.Execute(txn.once(own(txn.idempotencyKey().get())))
+        return request instanceof KeyRequest.Execute(Txn txn, boolean isBulk)
+                        && txn.idempotencyKey().isPresent()
+                ? (Request<R>)
+                        new KeyRequest.Execute(txn.once(own(txn.idempotencyKey().get())), isBulk)
                 : request;
     }
 

@@ -4,7 +4,6 @@ import concord.core.Operation;
 import concord.core.Result;
 import concord.core.Txn;
 import concord.core.TxnResult;
-import concord.core.query.CostBudget;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -17,30 +16,32 @@ import java.util.List;
 record Branch(boolean succeeded, List<Operation> operations, List<Branch> nested) {
 
     /// Evaluates the compares at a revision and a log time.
-    static Branch of(Txn txn, Entries entries, long revision, long time, CostBudget budget) {
+    static Branch of(
+            Txn txn, Entries entries, long revision, long time, ConditionEvaluator conditions) {
         boolean succeeded = true;
         for (Txn.Compare compare : txn.compares()) {
-            succeeded = succeeded && holds(compare, entries, revision, time, budget);
+            succeeded = succeeded && holds(compare, entries, revision, time, conditions);
         }
         List<Operation> operations = succeeded ? txn.success() : txn.failure();
         List<Branch> nested = new ArrayList<>();
         for (Operation operation : operations) {
             if (operation instanceof Txn inner) {
-                nested.add(of(inner, entries, revision, time, budget));
+                nested.add(of(inner, entries, revision, time, conditions));
             }
         }
         return new Branch(succeeded, operations, nested);
     }
 
     private static boolean holds(
-            Txn.Compare compare, Entries entries, long revision, long time, CostBudget budget) {
+            Txn.Compare compare,
+            Entries entries,
+            long revision,
+            long time,
+            ConditionEvaluator conditions) {
         Iterator<Chain> chains = new Scan(entries, compare.range(), revision, time).chains();
-        boolean holds =
-                chains.hasNext() || ConditionEvaluator.holds(compare.condition(), null, budget);
+        boolean holds = chains.hasNext() || conditions.holds(compare.condition(), null);
         while (holds && chains.hasNext()) {
-            holds =
-                    ConditionEvaluator.holds(
-                            compare.condition(), chains.next().aliveAt(revision, time), budget);
+            holds = conditions.holds(compare.condition(), chains.next().aliveAt(revision, time));
         }
         return holds;
     }

@@ -25,7 +25,7 @@ final class ChangeReader {
     static boolean keys(History history, long revision, Consumer<Key> keys) {
         RevisionRecord step = history.at(revision);
         if (step == null) {
-            return false;
+            return history.gap().contains(revision);
         }
         for (int i = 0; i < step.size(); i++) {
             if (!step.version(i).isTouch()) {
@@ -44,10 +44,10 @@ final class ChangeReader {
         // Older versions are unlinked only after the floor has passed them.
         VarHandle.fullFence();
         long floor = history.floor();
-        if (step == null || revision <= floor) {
+        if (revision <= floor || (step == null && !history.gap().contains(revision))) {
             throw new ConcordException.Compacted(revision, floor + 1);
         }
-        return changes.isEmpty()
+        return step == null || changes.isEmpty()
                 ? null
                 : new Changes(revision, Instant.ofEpochMilli(step.time), changes);
     }

@@ -13,15 +13,16 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates conditions.
-final class ConditionEvaluator {
-
-    private ConditionEvaluator() {}
+///
+/// @param budget is charged for each
+/// @param times the rule of the command's format
+record ConditionEvaluator(CostBudget budget, Matcher.Times times) {
 
     /// Whether a write of a key may take effect.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static Outcome judge(Condition condition, @Nullable Version alive, CostBudget budget) {
-        if (condition instanceof Condition.Always || holds(condition, alive, budget)) {
+    Outcome judge(Condition condition, @Nullable Version alive) {
+        if (condition instanceof Condition.Always || holds(condition, alive)) {
             // A compare treats an absent key as 0, but a conditional write requires the key.
             return alive == null && condition instanceof Condition.Numbered
                     ? Outcome.NOT_FOUND
@@ -33,9 +34,9 @@ final class ConditionEvaluator {
     /// Whether a compare of a transaction holds.
     ///
     /// @param alive the key's version, null when it is absent or expired
-    static boolean holds(Condition condition, @Nullable Version alive, CostBudget budget) {
+    boolean holds(Condition condition, @Nullable Version alive) {
         budget.spend(alive == null ? 0 : cost(condition, alive.valueLength()));
-        return holds(condition, alive);
+        return test(condition, alive);
     }
 
     private static long cost(Condition condition, int valueBytes) {
@@ -55,7 +56,7 @@ final class ConditionEvaluator {
         };
     }
 
-    private static boolean holds(Condition condition, @Nullable Version alive) {
+    private boolean test(Condition condition, @Nullable Version alive) {
         return switch (condition) {
             case Condition.Always always -> true;
             case Condition.Exists(boolean present) -> present == (alive != null);
@@ -65,18 +66,22 @@ final class ConditionEvaluator {
             case Condition.Valued(Comparison comparison, Value operand) ->
                     alive != null
                             && alive.value != null
-                            && Matcher.holds(alive.value, comparison, StoredValue.of(operand));
+                            && Matcher.compare(
+                                            alive.value, comparison, StoredValue.of(operand), times)
+                                    .holds(() -> "the value that a condition tests");
             case Condition.Bytewise(Comparison comparison, Value operand) ->
                     alive != null
                             && alive.value != null
                             && comparison.holds(
                                     Arrays.compareUnsigned(
                                             alive.value.array(), StoredValue.of(operand).array()));
-            case Condition.UpTo(var end, Condition each) -> holds(each, alive);
+            case Condition.UpTo(var end, Condition each) -> test(each, alive);
             case Condition.Where(Predicate predicate) ->
                     alive != null
                             && alive.value != null
-                            && Matcher.of(predicate).matches(alive.value, predicate.includesRaw());
+                            && Matcher.of(predicate, times)
+                                    .on(alive.value, predicate.includesRaw())
+                                    .holds(() -> "a field that a condition tests");
         };
     }
 

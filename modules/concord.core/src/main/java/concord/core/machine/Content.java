@@ -26,6 +26,9 @@ final class Content implements SnapshotSection {
     private static final byte DELETE = 3;
     private static final byte EXPIRE = 4;
 
+    /// Stands for the count of changes in the revision after a [Gap], whose number follows.
+    private static final int AFTER_GAP = -1;
+
     private static final byte IMMORTAL = 0;
     private static final byte MORTAL = 1;
 
@@ -49,6 +52,7 @@ final class Content implements SnapshotSection {
         long floor = history.floor();
         long floorTime = history.floorTime();
         long newest = progress.revision();
+        Gap gap = history.gap();
         history.pins.pin(floor);
         return new Saved() {
             @Override
@@ -56,12 +60,20 @@ final class Content implements SnapshotSection {
                 out.writeLong(floor);
                 out.writeLong(floorTime);
                 writeEntries(floor, out);
-                for (long revision = floor + 1; revision <= newest; revision++) {
+                for (long revision = gap.next(floor);
+                        revision <= newest;
+                        revision = gap.next(revision)) {
                     RevisionRecord step = history.at(revision);
                     if (step == null) {
                         throw new ConcordException.Internal("a pinned revision is gone", null);
                     }
-                    writeStep(step, out);
+                    out.writeLong(step.time);
+                    if (revision == gap.after()) {
+                        out.writeInt(AFTER_GAP);
+                        out.writeLong(revision);
+                    } else {
+                        writeStep(step, out);
+                    }
                 }
             }
 
@@ -120,7 +132,6 @@ final class Content implements SnapshotSection {
     }
 
     private static void writeStep(RevisionRecord step, DataOutput out) throws IOException {
-        out.writeLong(step.time);
         out.writeInt(step.size());
         for (int i = 0; i < step.size(); i++) {
             Version version = step.version(i);
@@ -171,12 +182,13 @@ final class Content implements SnapshotSection {
         history.start(floor, floorTime);
         readEntries(floor, in, entries::add);
         long time = floorTime;
-        for (long revision = floor + 1; revision <= progress.revision(); revision++) {
-            RevisionRecord step = loadStep(revision, in);
+        for (long last = floor; last < progress.revision(); ) {
+            RevisionRecord step = loadStep(last + 1, in);
             if (step.time < time || step.time > progress.time()) {
                 throw new ConcordException.Damaged("log time goes back");
             }
             time = step.time;
+            last = step.revision;
             history.add(step);
         }
     }
@@ -256,6 +268,16 @@ final class Content implements SnapshotSection {
         if (size == 1) {
             Chain chain = loadChange(revision, in);
             return RevisionRecord.of(revision, time, chain, chain.head());
+        }
+        if (size == AFTER_GAP) {
+            long after = in.readLong();
+            if (after < revision
+                    || after > progress.revision()
+                    || !history.gap().equals(Gap.NONE)) {
+                throw new ConcordException.Damaged("the gap is inconsistent with the history");
+            }
+            history.leaveOut(new Gap(revision - 1, after));
+            return RevisionRecord.of(after, time, new Chain[0], new Version[0]);
         }
         if (size < 0) {
             throw new ConcordException.Damaged("a negative count of changes");

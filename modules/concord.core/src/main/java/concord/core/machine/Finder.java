@@ -13,7 +13,7 @@ import concord.core.query.KeyFilter;
 import concord.core.query.Matcher;
 import concord.core.query.PredicateSize;
 import concord.core.query.Sargable;
-import concord.core.query.Sargable.Span;
+import concord.core.query.Span;
 import concord.core.value.StoredValue;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -31,11 +31,13 @@ final class Finder {
     private final State state;
     private final long revision;
     private final long time;
+    private final Matcher.Times times;
 
     Finder(State state, long revision, long time) {
         this.state = state;
         this.revision = revision;
         this.time = time;
+        this.times = revision == NEWEST ? state.times() : Matcher.Times.AS_TIMES;
     }
 
     /// A finder for the command that is being applied.
@@ -61,7 +63,7 @@ final class Finder {
     private record Access(SecondaryIndex index, Sargable part) {}
 
     private @Nullable Access access(Query query) {
-        List<Sargable> parts = query.where().map(Sargable::of).orElse(List.of());
+        List<Sargable> parts = query.where().map(it -> Sargable.of(it, times)).orElse(List.of());
         boolean needsRaw = query.where().filter(Predicate::includesRaw).isPresent();
         for (Sargable part : parts) {
             for (SecondaryIndex index : state.indexes.all()) {
@@ -163,7 +165,7 @@ final class Finder {
 
         Search(Query query, KeyFilter keys) {
             this.keys = keys;
-            this.values = query.where().map(Matcher::of).orElse(null);
+            this.values = query.where().map(it -> Matcher.of(it, times)).orElse(null);
             this.size = query.where().map(PredicateSize::of).orElse(new PredicateSize(0, 0, false));
             this.access = access(query);
         }
@@ -191,7 +193,9 @@ final class Finder {
 
         boolean matches(Chain candidate) {
             return keys.matches(candidate.key())
-                    && (values == null || values.matches(value(candidate), size.includesRaw()));
+                    && (values == null
+                            || values.on(value(candidate), size.includesRaw())
+                                    .holds(() -> "a field of '" + candidate.key() + "'"));
         }
 
         private StoredValue value(Chain alive) {
@@ -220,14 +224,5 @@ final class Finder {
     private Iterator<Chain> searched(SecondaryIndex index, Span span) {
         Iterator<Chain> all = new Scan(state.entries, Range.all(), revision, time).chains();
         return index.search(all, span, this::version).values().iterator();
-    }
-
-    /// The span that a look-up asks for.
-    static Span span(Value from, Value to) {
-        if (!from.isJson() || !to.isJson()) {
-            throw new ConcordException.InvalidRequest(
-                    "value is raw bytes; an index holds JSON values");
-        }
-        return from.equals(to) ? Sargable.equalTo(from) : Sargable.between(from, to);
     }
 }

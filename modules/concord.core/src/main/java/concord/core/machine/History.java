@@ -26,6 +26,9 @@ final class History {
     /// The records before skipped revisions, until they are reclaimed. All are compacted.
     private final NavigableMap<Long, RevisionRecord> beforeSkip = new ConcurrentSkipListMap<>();
 
+    /// Set before the revision after it is published. The ring has no slots for it.
+    private volatile Gap gap = Gap.NONE;
+
     private volatile long floor;
     private long floorTime;
 
@@ -40,6 +43,21 @@ final class History {
     /// start after it.
     long floor() {
         return floor;
+    }
+
+    /// The revisions that were skipped without compaction. Thread-safe.
+    Gap gap() {
+        return gap;
+    }
+
+    /// Leaves out the revisions of a gap, which begins after the newest.
+    void leaveOut(Gap next) {
+        assert next.before() == newest && gap.equals(Gap.NONE) : "a history has one gap";
+        gap = next;
+    }
+
+    private int slot(long revision, RevisionRecord[] slots) {
+        return (int) gap.place(revision) & (slots.length - 1);
     }
 
     /// The log time of the floor.
@@ -69,10 +87,11 @@ final class History {
     /// Compacts everything and continues at a later revision.
     void skipTo(long revision, long time) {
         compact(newest);
-        for (long left = forgotten + 1; left <= newest; left++) {
-            beforeSkip.put(left, ring[(int) left & (ring.length - 1)]);
+        for (long left = gap.next(forgotten); left <= newest; left = gap.next(left)) {
+            beforeSkip.put(left, ring[slot(left, ring)]);
         }
         ring = new RevisionRecord[SMALLEST];
+        gap = Gap.NONE;
         floor = revision;
         floorTime = time;
         forgotten = revision;
@@ -81,12 +100,12 @@ final class History {
 
     /// Adds the record of the next revision.
     void add(RevisionRecord step) {
-        assert step.revision == newest + 1 : "a change takes exactly one revision";
+        assert step.revision == gap.next(newest) : "a change takes exactly one revision";
         RevisionRecord[] slots = ring;
-        if (step.revision - forgotten >= slots.length) {
+        if (gap.place(step.revision) - gap.place(forgotten) >= slots.length) {
             slots = grown(slots);
         }
-        SLOT.setRelease(slots, (int) step.revision & (slots.length - 1), step);
+        SLOT.setRelease(slots, slot(step.revision, slots), step);
         newest = step.revision;
         long added = step.bytes();
         bytes += added;
@@ -95,9 +114,10 @@ final class History {
 
     private RevisionRecord[] grown(RevisionRecord[] slots) {
         RevisionRecord[] larger = new RevisionRecord[2 * slots.length];
-        for (long revision = forgotten + 1; revision <= newest; revision++) {
-            larger[(int) revision & (larger.length - 1)] =
-                    slots[(int) revision & (slots.length - 1)];
+        for (long revision = gap.next(forgotten);
+                revision <= newest;
+                revision = gap.next(revision)) {
+            larger[slot(revision, larger)] = slots[slot(revision, slots)];
         }
         ring = larger;
         return larger;
@@ -106,14 +126,13 @@ final class History {
     /// Returns the record of a revision, or null if it is reclaimed or in the future. Thread-safe.
     @Nullable RevisionRecord at(long revision) {
         RevisionRecord[] slots = ring;
-        RevisionRecord step =
-                (RevisionRecord) SLOT.getAcquire(slots, (int) revision & (slots.length - 1));
+        RevisionRecord step = (RevisionRecord) SLOT.getAcquire(slots, slot(revision, slots));
         return step != null && step.revision == revision ? step : beforeSkip.get(revision);
     }
 
     /// Returns the log time of an available revision.
     long timeOf(long revision) {
-        RevisionRecord step = at(revision);
+        RevisionRecord step = at(gap.atOrBefore(revision));
         return step == null ? floorTime : step.time;
     }
 
@@ -138,11 +157,11 @@ final class History {
 
     /// Raises the floor, at most to the newest revision.
     void compact(long to) {
-        long target = Math.min(to, newest);
+        long target = gap.atOrBefore(Math.min(to, newest));
         if (target <= floor) {
             return;
         }
-        for (long revision = floor + 1; revision <= target; revision++) {
+        for (long revision = gap.next(floor); revision <= target; revision = gap.next(revision)) {
             RevisionRecord step = at(revision);
             if (step != null) {
                 bytes -= step.bytes();
@@ -162,14 +181,15 @@ final class History {
             free.values().forEach(step -> reclaim(step, entries));
             free.clear();
         }
-        long wanted = Math.min(Math.min(floor, published), forgotten + atMost);
+        long wanted =
+                Math.min(Math.min(floor, published), gap.revisionAt(gap.place(forgotten) + atMost));
         if (wanted <= forgotten || !beforeSkip.isEmpty()) {
             return;
         }
         long end = pins.forget(wanted);
         RevisionRecord[] slots = ring;
-        for (long revision = forgotten + 1; revision <= end; revision++) {
-            int slot = (int) revision & (slots.length - 1);
+        for (long revision = gap.next(forgotten); revision <= end; revision = gap.next(revision)) {
+            int slot = slot(revision, slots);
             reclaim(slots[slot], entries);
             SLOT.setRelease(slots, slot, null);
         }
@@ -187,6 +207,6 @@ final class History {
 
     /// Returns the number of compacted records not yet reclaimed.
     long unforgotten() {
-        return floor - forgotten;
+        return gap.place(floor) - gap.place(forgotten);
     }
 }

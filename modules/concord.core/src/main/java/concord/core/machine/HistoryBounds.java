@@ -25,15 +25,17 @@ public record HistoryBounds(long revisions, long ageMillis, long bytes) {
     /// @param newest the newest revision visible to readers
     /// @param kept the memory used by the history at that revision
     long compactTo(History history, long newest, long kept, long now) {
+        Gap gap = history.gap();
         long floor = history.floor();
-        long target = Math.max(floor, byAge(history, floor, newest, now) - 1);
+        long target = Math.max(floor, gap.atOrBefore(byAge(history, gap, floor, newest, now) - 1));
         if (kept > bytes) {
             long left = kept;
             long revision = floor;
             // The slack is not worth the newest changes, which watchers may not have read yet.
             while (revision < newest
-                    && left > (revision + 1 < newest ? bytes - bytes / SLACK : bytes)) {
-                @Nullable RevisionRecord step = history.at(++revision);
+                    && left > (gap.next(revision) < newest ? bytes - bytes / SLACK : bytes)) {
+                revision = gap.next(revision);
+                @Nullable RevisionRecord step = history.at(revision);
                 left -= step == null ? 0 : step.bytes();
             }
             target = Math.max(target, revision);
@@ -42,18 +44,18 @@ public record HistoryBounds(long revisions, long ageMillis, long bytes) {
     }
 
     /// Returns the newest revision outside both the age and the count limit.
-    private long byAge(History history, long floor, long newest, long now) {
-        long low = floor;
-        long high = newest - revisions;
+    private long byAge(History history, Gap gap, long floor, long newest, long now) {
+        long low = gap.place(floor);
+        long high = gap.place(newest) - revisions;
         while (low < high) {
             long middle = low + (high - low + 1) / 2;
-            RevisionRecord step = history.at(middle);
+            RevisionRecord step = history.at(gap.revisionAt(middle));
             if (step == null || step.time <= now - ageMillis) {
                 low = middle;
             } else {
                 high = middle - 1;
             }
         }
-        return low;
+        return gap.revisionAt(low);
     }
 }

@@ -21,7 +21,7 @@ final class IndexSizeEstimator {
     static long of(Command command, State state) {
         return switch (command) {
             case Command.Write(var mutation) -> of(mutation, state);
-            case Command.Transact(Txn txn) -> of(txn, state);
+            case Command.Transact it -> of(it.txn(), state);
             case Command.GrantAndPut both -> of(both.put(), state);
             case Command.CreateIndex(Index index) -> of(index, state);
             case Command.Permitted(var permit, Command permitted) -> of(permitted, state);

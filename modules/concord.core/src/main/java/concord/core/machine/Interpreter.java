@@ -8,6 +8,7 @@ import concord.core.command.AccessCommand;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
+import concord.core.query.Verdict;
 import concord.core.request.Attribute;
 import concord.core.request.Permit;
 import concord.core.request.Ticket;
@@ -38,19 +39,19 @@ final class Interpreter {
         this.restore = new RestoreInterpreter(state);
     }
 
-    /// Applies a command, or refuses it if it exceeds its limit of work.
+    /// Applies a command, or refuses it if it exceeds its limit of work or needs an unknown order.
     Reply apply(Command command) {
         if (state.isBounded()) {
             state.budget.begin(state.entries.keys(), state.entries.bytes());
         }
-        return withinBudget(() -> execute(command));
+        return orRefusal(() -> execute(command));
     }
 
-    private Reply withinBudget(Supplier<Reply> work) {
+    private Reply orRefusal(Supplier<Reply> work) {
         try {
             return work.get();
         } catch (ConcordException.InvalidRequest e) {
-            if (!state.budget.isExceeded()) {
+            if (!state.budget.isExceeded() && !(e.getCause() instanceof Verdict.UnknownOrder)) {
                 throw e;
             }
             writer.rollback();
@@ -60,13 +61,18 @@ final class Interpreter {
 
     private Reply execute(Command command) {
         return switch (command) {
-            case Command.Write(var mutation) -> keys.write(mutation);
-            case Command.Transact(Txn txn) ->
-                    state.answers.once(
-                            txn,
-                            state.format,
-                            state.progress.time(),
-                            () -> withinBudget(() -> transactions.transact(txn)));
+            case Command.Write(var mutation) -> {
+                FirstLock.prepare(state, mutation);
+                yield keys.write(mutation);
+            }
+            case Command.Transact(Txn txn, boolean isWhole) -> {
+                FirstLock.prepare(state, txn);
+                yield state.answers.once(
+                        txn,
+                        state.format,
+                        state.progress.time(),
+                        () -> orRefusal(() -> transactions.transact(txn, isWhole)));
+            }
             case Command.Tick(long compactTo) -> {
                 state.history.compact(compactTo);
                 writer.forget(FORGOTTEN_PER_TICK);
@@ -96,6 +102,7 @@ final class Interpreter {
             }
             case Command.GrantChosen(long id, long ttlMillis) -> grant(id, ttlMillis);
             case Command.GrantAndPut both -> {
+                FirstLock.prepare(state, both.put());
                 Reply granted = grant(both.lease(), both.ttlMillis());
                 yield granted instanceof Reply.Failure ? granted : keys.write(both.put());
             }

@@ -1,7 +1,6 @@
 package concord.core.machine;
 
 import concord.core.ConcordException;
-import concord.core.Txn;
 import concord.core.WriteOutcome;
 import concord.core.command.Codec;
 import concord.core.command.Command;
@@ -61,8 +60,8 @@ final class KeptReplies {
     private static boolean isKeyedInSession(Command command) {
         return command instanceof Command.Permitted permitted
                 ? isKeyedInSession(permitted.command())
-                : command instanceof Command.Numbered(var ticket, Command.Transact(Txn txn))
-                        && txn.idempotencyKey().isPresent();
+                : command instanceof Command.Numbered(var ticket, Command.Transact it)
+                        && it.txn().idempotencyKey().isPresent();
     }
 
     private static String message(Reply.Reason reason) {

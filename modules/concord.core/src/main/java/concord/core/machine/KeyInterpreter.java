@@ -101,7 +101,7 @@ final class KeyInterpreter {
         Chain chain = state.entries.get(key);
         Version old = alive(chain);
         Optional<Entry> previous = shown(put.returnsPrevious(), key, old);
-        Outcome outcome = ConditionEvaluator.judge(put.condition(), old, state.budget);
+        Outcome outcome = state.conditions().judge(put.condition(), old);
         if (outcome != Outcome.DONE) {
             return new Written(outcome, state.progress.revision(), previous);
         }
@@ -149,7 +149,7 @@ final class KeyInterpreter {
         Chain chain = state.entries.get(delete.key());
         Version old = alive(chain);
         Optional<Entry> previous = shown(delete.returnsPrevious(), delete.key(), old);
-        Outcome outcome = ConditionEvaluator.judge(delete.condition(), old, state.budget);
+        Outcome outcome = state.conditions().judge(delete.condition(), old);
         if (chain == null || old == null) {
             return new Deleted(Outcome.NOT_FOUND, state.progress.revision(), previous);
         }

@@ -33,6 +33,11 @@ public final class NewHistory {
 
     private NewHistory() {}
 
+    /// The revision that the clock gives a store which has had none from it.
+    static long revisionAt(long timeMillis) {
+        return SHORT.at(timeMillis);
+    }
+
     /// Whether a later revision belongs to another history than the one that had `known` at a time.
     public static boolean isAnother(long later, long known, long knownMillis) {
         long earliestStart = SHORT.at(knownMillis);

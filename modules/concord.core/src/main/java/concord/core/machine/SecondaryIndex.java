@@ -5,8 +5,7 @@ import concord.core.index.Ordered;
 import concord.core.index.OrderedIndex;
 import concord.core.query.IndexedValues;
 import concord.core.query.Pointer;
-import concord.core.query.Sargable;
-import concord.core.query.Sargable.Span;
+import concord.core.query.Span;
 import concord.core.value.StoredKey;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -194,11 +194,12 @@ final class SecondaryIndex {
                 json,
                 pointer,
                 value -> {
-                    if (span.contains(value)
+                    byte[] rank = span.rank(value, chain.key());
+                    if (rank != null
                             && (lowest.isEmpty()
-                                    || Arrays.compareUnsigned(value, lowest.getFirst()) < 0)) {
+                                    || Arrays.compareUnsigned(rank, lowest.getFirst()) < 0)) {
                         lowest.clear();
-                        lowest.add(value);
+                        lowest.add(rank);
                     }
                 });
         return lowest.isEmpty() ? null : posting(lowest.getFirst(), chain);
@@ -222,9 +223,13 @@ final class SecondaryIndex {
     ///
     /// @param shown selects the version of a key that is visible at the revision, if any
     Iterator<Chain> chains(Span span, long revision, Function<Chain, @Nullable Version> shown) {
+        if (!span.isInOrder()) {
+            return search(candidates(List.of(span), revision).iterator(), span, shown)
+                    .values()
+                    .iterator();
+        }
         Set<Chain> searched = new HashSet<>();
-        within(Sargable.tooMany(), revision)
-                .forEachRemaining(posting -> searched.add(posting.chain));
+        within(Span.tooMany(), revision).forEachRemaining(posting -> searched.add(posting.chain));
         // Keys whose place is known, and at or after the next posting.
         NavigableMap<byte[], Chain> placed = search(searched.iterator(), span, shown);
         Iterator<Posting> inSpan = within(span, revision);
@@ -251,7 +256,24 @@ final class SecondaryIndex {
     }
 
     private Iterator<Posting> within(Span span, long revision) {
-        return postings.ascending(span.from(), span.to(), revision);
+        Iterator<Posting> all = postings.ascending(span.from(), span.to(), revision);
+        return span.isInOrder() ? all : sifted(all, span, revision);
+    }
+
+    private Iterator<Posting> sifted(Iterator<Posting> all, Span span, long revision) {
+        var rest = new AtomicReference<>(all);
+        return new Lookahead<>(() -> {
+            while (rest.get().hasNext()) {
+                Posting posting = rest.get().next();
+                byte[] resume = span.skip(posting.order);
+                if (resume != null) {
+                    rest.set(postings.ascending(resume, span.to(), revision));
+                } else if (span.mayContain(posting.order)) {
+                    return posting;
+                }
+            }
+            return null;
+        });
     }
 
     /// The keys that may have a value within one of some spans at a revision.
@@ -262,7 +284,7 @@ final class SecondaryIndex {
         Set<Span> distinct =
                 new TreeSet<>(Comparator.comparing(Span::from, Arrays::compareUnsigned));
         distinct.addAll(spans);
-        distinct.add(Sargable.tooMany());
+        distinct.add(Span.tooMany());
         Set<Chain> found = new LinkedHashSet<>();
         for (Span span : distinct) {
             within(span, revision)
@@ -277,7 +299,7 @@ final class SecondaryIndex {
 
     /// Another key whose committed version has a value now, or null.
     @Nullable Chain owner(byte[] value, Chain besides, long time) {
-        Iterator<Posting> all = within(Sargable.equalTo(value), Finder.NEWEST);
+        Iterator<Posting> all = within(Span.equalTo(value), Finder.NEWEST);
         while (all.hasNext()) {
             Posting posting = all.next();
             Chain chain = posting.chain;

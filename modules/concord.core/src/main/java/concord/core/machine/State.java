@@ -3,6 +3,7 @@ package concord.core.machine;
 import concord.core.ConcordException;
 import concord.core.command.Codec;
 import concord.core.query.CostBudget;
+import concord.core.query.Matcher;
 import concord.core.snapshot.SnapshotFormat;
 import concord.core.snapshot.SnapshotSection;
 import concord.core.spi.Machine;
@@ -53,6 +54,16 @@ final class State {
     /// Whether the bounds of command format 6 apply. Earlier entries are applied as they were.
     boolean isBounded() {
         return format >= Codec.BOUNDED_FORMAT;
+    }
+
+    /// How a command compares times. Earlier entries are applied as they were.
+    Matcher.Times times() {
+        return format >= Codec.WHOLE_FORMAT ? Matcher.Times.AS_TIMES : Matcher.Times.AS_TEXT;
+    }
+
+    /// Evaluates the conditions of the command in progress.
+    ConditionEvaluator conditions() {
+        return new ConditionEvaluator(budget, times());
     }
 
     /// Moves to the next log entry. The first one after a [FirstState] completes the restore with

@@ -252,6 +252,11 @@ public final class StoreMachine implements Machine {
         return published.state.history.floor();
     }
 
+    /// The revisions that the history leaves out; on any thread.
+    public Gap gap() {
+        return published.state.history.gap();
+    }
+
     /// How much memory the history keeps, in bytes, about; on any thread.
     public long historyBytes() {
         return published.historyBytes;

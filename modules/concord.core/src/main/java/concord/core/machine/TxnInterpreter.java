@@ -1,7 +1,9 @@
 package concord.core.machine;
 
+import concord.core.Condition;
 import concord.core.CountedPage;
 import concord.core.CountedRange;
+import concord.core.Delete;
 import concord.core.DeleteRange;
 import concord.core.DeletedRange;
 import concord.core.Entry;
@@ -10,8 +12,10 @@ import concord.core.Got;
 import concord.core.Key;
 import concord.core.Mutation;
 import concord.core.Operation;
+import concord.core.Outcome;
 import concord.core.Range;
 import concord.core.Result;
+import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.command.Reply;
 import concord.core.query.CostBudget;
@@ -37,9 +41,12 @@ final class TxnInterpreter {
     }
 
     /// Applies a transaction, whatever its idempotency key.
-    Reply transact(Txn txn) {
+    ///
+    /// @param isWhole whether a write that fails undoes the others
+    Reply transact(Txn txn, boolean isWhole) {
         endExpiredLeases(txn);
-        Branch branch = Branch.of(txn, state.entries, LATEST, state.progress.time(), state.budget);
+        Branch branch =
+                Branch.of(txn, state.entries, LATEST, state.progress.time(), state.conditions());
         assert writer.pending() == 0 : "all compares precede all operations";
         List<Operation> steps = branch.steps();
         List<Chain> written = new ArrayList<>();
@@ -64,13 +71,39 @@ final class TxnInterpreter {
             if (missing != null) {
                 return rolledBack(missing);
             }
-            results.add(execute(step, room));
+            Result result = execute(step, room);
+            if (isWhole && step instanceof Mutation<?> write && hasFailed(write, result)) {
+                return rolledBack(refusal(write));
+            }
+            results.add(result);
             if (room.isOver()) {
                 return rolledBack(ResponseBudget.refusal());
             }
         }
         return keys.committed(
                 new Reply.ToTransact(branch.result(results.iterator(), writer.next())));
+    }
+
+    /// A delete of an absent key has what it wanted, unless its condition needs the key.
+    private static boolean hasFailed(Mutation<?> write, Result result) {
+        Outcome outcome = ((Mutation.Effect) result).outcome();
+        boolean mayBeAbsent =
+                write instanceof Delete
+                        && (write.condition().equals(Condition.ALWAYS)
+                                || write.condition().equals(Condition.ABSENT));
+        return outcome != Outcome.DONE && !(outcome == Outcome.NOT_FOUND && mayBeAbsent);
+    }
+
+    private static Reply refusal(Mutation<?> write) {
+        return new Reply.Refused(
+                Reply.Reason.CONDITION_FAILED,
+                (write instanceof Touch
+                                ? "there is no key '" + write.key() + "' to touch"
+                                : "the condition of the write of '"
+                                        + write.key()
+                                        + "' does not hold")
+                        + ", so the transaction has written nothing. To choose a branch, use a"
+                        + " compare; for writes that may fail one by one, use a bulk");
     }
 
     private Reply rolledBack(Reply failure) {

@@ -14,6 +14,8 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Value;
 import concord.core.query.CostBudget;
+import concord.core.query.Matcher;
+import concord.core.query.Span;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -56,7 +58,13 @@ public final class View implements AutoCloseable {
     /// Evaluates a transaction that has only counted ranges, at any level.
     public TxnResult inspect(Txn txn) {
         CostBudget budget = state.readBudget();
-        Branch branch = Branch.of(txn, state.entries, revision, time, budget);
+        Branch branch =
+                Branch.of(
+                        txn,
+                        state.entries,
+                        revision,
+                        time,
+                        new ConditionEvaluator(budget, Matcher.Times.AS_TIMES));
         List<Operation> steps = branch.steps();
         List<Result> results = new ArrayList<>(steps.size());
         ResponseBudget room = new ResponseBudget();
@@ -121,7 +129,7 @@ public final class View implements AutoCloseable {
     ///
     /// @throws concord.core.ConcordException.NotFound if there is no such index
     public Cursor cursor(String index, Value from, Value to) {
-        return cursor(finder().lookup(index, Finder.span(from, to)));
+        return cursor(finder().lookup(index, Span.between(from, to)));
     }
 
     private static Cursor cursor(Iterator<Entry> entries) {

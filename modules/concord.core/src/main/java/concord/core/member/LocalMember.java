@@ -326,9 +326,12 @@ public final class LocalMember implements OpenMember {
 
     @Override
     public Vitals vitals() {
+        long oldest = machine.oldestRevision();
+        Status status = status();
         return new Vitals(
-                status(),
-                machine.oldestRevision(),
+                status,
+                oldest,
+                machine.gap().place(status.revision()) - machine.gap().place(oldest),
                 machine.historyBytes(),
                 machine.expiredKeys(),
                 watches.size(),

@@ -1,7 +1,9 @@
 package concord.core.query;
 
+import concord.core.Value;
 import concord.core.value.Json;
 import concord.core.value.Sha256;
+import concord.core.value.StoredValue;
 import concord.jackson.JsonParser;
 import concord.jackson.JsonToken;
 import java.io.ByteArrayOutputStream;
@@ -45,6 +47,11 @@ public final class Canonical {
     private static final BigInteger LARGEST_EXPONENT = BigInteger.TEN.pow(18);
 
     private Canonical() {}
+
+    /// The encoding of a value that is JSON.
+    static byte[] of(Value value) {
+        return of(StoredValue.of(value).array());
+    }
 
     /// The encoding of a JSON text.
     public static byte[] of(byte[] json) {
@@ -145,6 +152,16 @@ public final class Canonical {
         }
         encoded[at + 1] = TEXT_END; // after a zero
         return encoded;
+    }
+
+    /// Returns the length of an encoded string, or -1 if it is longer, has a zero, or is no string.
+    static int plainLength(byte[] encoded, int maxBytes) {
+        for (int i = 1; encoded[0] == TEXT && i <= maxBytes + 1; i++) {
+            if (encoded[i] == 0) {
+                return encoded[i + 1] == TEXT_END ? i - 1 : -1;
+            }
+        }
+        return -1;
     }
 
     /// Returns the encoded prefix shared by all strings that start with `text`.

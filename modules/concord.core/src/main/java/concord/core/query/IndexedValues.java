@@ -43,7 +43,7 @@ public final class IndexedValues {
     /// Returns the values of a field, or [#tooMany] if their postings would exceed `maxBytes`.
     public static List<byte[]> of(byte[] json, Pointer pointer, int keyBytes, long maxBytes) {
         Distinct values = new Distinct(keyBytes, maxBytes);
-        return pointer.has(json, (ignored, parser) -> each(json, parser, values))
+        return pointer.read(json, (ignored, parser) -> each(json, parser, values), false)
                 ? values.list()
                 : List.of();
     }
@@ -57,7 +57,7 @@ public final class IndexedValues {
 
     /// Visits all values of a field, with repeats, in constant memory.
     public static void each(byte[] json, Pointer pointer, Consumer<byte[]> values) {
-        pointer.has(json, (ignored, parser) -> each(json, parser, values));
+        pointer.read(json, (ignored, parser) -> each(json, parser, values), false);
     }
 
     private static boolean each(byte[] json, JsonParser parser, Consumer<byte[]> values)

@@ -11,119 +11,145 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A compiled predicate.
 @FunctionalInterface
 public interface Matcher {
 
+    /// How strings that are times compare.
+    enum Times {
+        /// By their code points, as in commands before format 9.
+        AS_TEXT,
+        /// As a [TimeFilter] says.
+        AS_TIMES;
+
+        @Nullable TimeFilter of(Comparison comparison, Value operand) {
+            return this == AS_TEXT ? null : TimeFilter.of(comparison, operand);
+        }
+
+        @Nullable TimeFilter anyOf(List<Value> operands) {
+            return this == AS_TEXT ? null : TimeFilter.anyOf(operands);
+        }
+    }
+
     /// Tests a JSON document.
-    boolean matches(byte[] json);
+    Verdict on(byte[] json);
 
     /// Tests a value. One that has no [document][StoredValue#document] never matches.
-    default boolean matches(StoredValue value, boolean includeRaw) {
+    default Verdict on(StoredValue value, boolean includeRaw) {
         byte[] json = value.document(includeRaw);
-        return json != null && matches(json);
+        return json == null ? Verdict.NO : on(json);
     }
 
     /// Compiles a predicate.
-    static Matcher of(Predicate predicate) {
+    static Matcher of(Predicate predicate, Times times) {
         return switch (predicate) {
-            case Predicate.Compare(String pointer, Comparison comparison, Value operand) -> {
-                byte[] right = encoded(operand);
-                yield field(pointer, left -> holds(left, comparison, right));
-            }
-            case Predicate.In(String pointer, List<Value> values) -> {
-                Set<byte[]> rights = new TreeSet<>(Arrays::compareUnsigned);
-                values.forEach(value -> rights.add(encoded(value)));
-                yield field(pointer, rights::contains);
-            }
-            case Predicate.Exists(String pointer) -> field(pointer, any -> true);
+            case Predicate.Compare(String pointer, Comparison comparison, Value operand) ->
+                    field(pointer, comparing(comparison, operand, times));
+            case Predicate.In(String pointer, List<Value> values) ->
+                    field(pointer, oneOf(values, times));
+            case Predicate.Exists(String pointer) -> field(pointer, any -> Verdict.YES);
             case Predicate.StartsWith(String pointer, String text) -> {
                 byte[] beginning = Canonical.beginning(text);
-                yield field(
-                        pointer,
-                        left ->
-                                left.length >= beginning.length
-                                        && Arrays.equals(
-                                                left,
-                                                0,
-                                                beginning.length,
-                                                beginning,
-                                                0,
-                                                beginning.length));
+                yield field(pointer, left -> Verdict.of(startsWith(left, beginning)));
             }
-            case Predicate.Contains(String pointer, Value part) -> contains(pointer, part);
-            case Predicate.And(List<Predicate> all) -> {
-                List<Matcher> matchers = all.stream().map(Matcher::of).toList();
-                yield json -> matchers.stream().allMatch(it -> it.matches(json));
-            }
-            case Predicate.Or(List<Predicate> any) -> {
-                List<Matcher> matchers = any.stream().map(Matcher::of).toList();
-                yield json -> matchers.stream().anyMatch(it -> it.matches(json));
-            }
-            case Predicate.IncludingRaw(Predicate whole) -> of(whole);
-            case Predicate.Not(Predicate other) -> {
-                Matcher matcher = of(other);
-                yield json -> !matcher.matches(json);
-            }
+            case Predicate.Contains(String pointer, Value part) -> contains(pointer, part, times);
+            case Predicate.And(List<Predicate> all) ->
+                    allOf(all.stream().map(it -> of(it, times)).toList());
+            case Predicate.Or(List<Predicate> any) ->
+                    not(allOf(any.stream().map(it -> not(of(it, times))).toList()));
+            case Predicate.IncludingRaw(Predicate whole) -> of(whole, times);
+            case Predicate.Not(Predicate other) -> not(of(other, times));
         };
     }
 
-    /// Evaluates a comparison of two values.
-    static boolean holds(StoredValue left, Comparison comparison, StoredValue right) {
+    private static Matcher not(Matcher other) {
+        return json -> other.on(json).not();
+    }
+
+    private static Matcher allOf(List<Matcher> matchers) {
+        return json -> {
+            Verdict all = Verdict.YES;
+            for (int i = 0; i < matchers.size() && all != Verdict.NO; i++) {
+                all = all.and(matchers.get(i).on(json));
+            }
+            return all;
+        };
+    }
+
+    /// Compares two values.
+    static Verdict compare(
+            StoredValue left, Comparison comparison, StoredValue right, Times times) {
         if (left.isJson() && right.isJson()) {
-            if (comparison == Comparison.EQUAL && left.equals(right)) {
-                return true;
-            }
-            return holds(Canonical.of(left.array()), comparison, Canonical.of(right.array()));
+            return comparison == Comparison.EQUAL && left.equals(right)
+                    ? Verdict.YES
+                    : comparing(comparison, right, times).apply(Canonical.of(left.array()));
         }
-        if (left.isJson() || right.isJson()) {
-            return comparison == Comparison.NOT_EQUAL;
-        }
-        return comparison.holds(Arrays.compareUnsigned(left.array(), right.array()));
+        return Verdict.of(
+                left.isJson() || right.isJson()
+                        ? comparison == Comparison.NOT_EQUAL
+                        : comparison.holds(Arrays.compareUnsigned(left.array(), right.array())));
     }
 
-    private static boolean holds(byte[] left, Comparison comparison, byte[] right) {
-        return switch (comparison) {
-            case EQUAL -> Arrays.equals(left, right);
-            case NOT_EQUAL -> !Arrays.equals(left, right);
-            case LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
-                    Canonical.areOrdered(left, right)
-                            && comparison.holds(Arrays.compareUnsigned(left, right));
+    private static Function<byte[], Verdict> comparing(
+            Comparison comparison, Value operand, Times times) {
+        TimeFilter ofTime = times.of(comparison, operand);
+        if (ofTime != null) {
+            return ofTime::on;
+        }
+        byte[] right = Canonical.of(operand);
+        boolean isEquality = comparison == Comparison.EQUAL || comparison == Comparison.NOT_EQUAL;
+        return left ->
+                Verdict.of(
+                        (isEquality || Canonical.areOrdered(left, right))
+                                && comparison.holds(Arrays.compareUnsigned(left, right)));
+    }
+
+    private static Function<byte[], Verdict> oneOf(List<Value> values, Times times) {
+        Set<byte[]> rights = new TreeSet<>(Arrays::compareUnsigned);
+        values.forEach(value -> rights.add(Canonical.of(value)));
+        TimeFilter ofTimes = times.anyOf(values);
+        return left -> {
+            boolean isListed = rights.contains(left);
+            return isListed || ofTimes == null ? Verdict.of(isListed) : ofTimes.on(left);
         };
     }
 
-    private static Matcher contains(String pointer, Value part) {
+    private static boolean startsWith(byte[] bytes, byte[] beginning) {
+        int length = beginning.length;
+        return bytes.length >= length && Arrays.equals(bytes, 0, length, beginning, 0, length);
+    }
+
+    private static Matcher contains(String pointer, Value part, Times times) {
         Pointer at = Pointer.of(pointer);
-        byte[] wanted = encoded(part);
+        Function<byte[], Verdict> wanted = oneOf(List.of(part), times);
         Texts.@Nullable Search search =
                 PlainJson.read(part) instanceof String text
                         ? new Texts.Search(text.getBytes(StandardCharsets.UTF_8))
                         : null;
-        Pointer.Test test =
+        Pointer.Reader<Verdict> test =
                 (json, parser) -> {
                     if (parser.currentToken() == JsonToken.VALUE_STRING) {
-                        return search != null && search.isIn(Texts.current(json, parser));
+                        return Verdict.of(
+                                search != null && search.isIn(Texts.current(json, parser)));
                     }
                     boolean isArray = parser.currentToken() == JsonToken.START_ARRAY;
                     while (isArray && parser.nextToken() != JsonToken.END_ARRAY) {
-                        if (Arrays.equals(Canonical.encode(json, parser), wanted)) {
-                            return true;
+                        if (wanted.apply(Canonical.encode(json, parser)) == Verdict.YES) {
+                            return Verdict.YES;
                         }
                     }
-                    return false;
+                    return Verdict.NO;
                 };
-        return json -> at.has(json, test);
+        return json -> at.read(json, test, Verdict.NO);
     }
 
-    private static Matcher field(String pointer, java.util.function.Predicate<byte[]> test) {
+    private static Matcher field(String pointer, Function<byte[], Verdict> test) {
         Pointer at = Pointer.of(pointer);
-        Pointer.Test encoded = (json, parser) -> test.test(Canonical.encode(json, parser));
-        return json -> at.has(json, encoded);
-    }
-
-    private static byte[] encoded(Value value) {
-        return Canonical.of(StoredValue.of(value).array());
+        Pointer.Reader<Verdict> encoded =
+                (json, parser) -> test.apply(Canonical.encode(json, parser));
+        return json -> at.read(json, encoded, Verdict.NO);
     }
 }

@@ -65,18 +65,18 @@ public final class Pointer {
         return tokens;
     }
 
-    /// A test of a parser's current value.
+    /// A function of a parser's current value.
     @FunctionalInterface
-    interface Test {
-        boolean holds(byte[] json, JsonParser parser) throws IOException;
+    interface Reader<T> {
+        T read(byte[] json, JsonParser parser) throws IOException;
     }
 
-    /// Whether the referenced value is present and passes a test.
-    boolean has(byte[] json, Test test) {
+    /// Reads the referenced value, or returns `absent`.
+    <T> T read(byte[] json, Reader<T> reader, T absent) {
         try (JsonParser parser = seek(json)) {
-            return parser != null && test.holds(json, parser);
+            return parser == null ? absent : reader.read(json, parser);
         } catch (IOException malformed) {
-            return false;
+            return absent;
         }
     }
 

@@ -51,7 +51,9 @@ public final class QueryJson {
                 text(tree, "suffix"),
                 text(tree, "contains"),
                 text(tree, "pattern"),
-                text(range, "from").map(Key::of),
+                bounds != null && range.isEmpty()
+                        ? Optional.of(Trivial.FIRST_KEY) // so that a delete can refuse it
+                        : text(range, "from").map(Key::of),
                 text(range, "to").map(Key::of),
                 where == null
                         ? Optional.<Predicate>empty()

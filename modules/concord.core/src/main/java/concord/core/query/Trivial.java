@@ -3,8 +3,10 @@ package concord.core.query;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Predicate;
+import concord.core.Query;
 import concord.core.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,13 +29,62 @@ public final class Trivial {
                     .map(Key::of)
                     .toList();
 
+    /// No key is lower. It stands for the bounds of a range that has none.
+    static final Key FIRST_KEY = Key.of(new byte[1]);
+
     private Trivial() {}
+
+    /// Refuses to delete by a query that has a filter without effect, or that has no filter and is
+    /// not [Query#all] itself.
+    ///
+    /// @throws ConcordException.InvalidRequest if so
+    @SuppressWarnings("ReferenceEquality") // an equal query may have lost its filters by mistake
+    public static void refuseToDelete(Query query) {
+        refuse("prefix", query.prefix().filter(String::isEmpty));
+        refuse("suffix", query.suffix().filter(String::isEmpty));
+        refuse("contains", query.contains().filter(String::isEmpty));
+        refuse("pattern", query.pattern().filter(Trivial::matchesEveryKey));
+        refuse("range", query.from().filter(it -> it.equals(FIRST_KEY) && query.to().isEmpty()));
+        refuse("where", query.where().filter(it -> hasPartThatIsAlways(true, it)));
+        if (query.isWhole() && query != Query.all()) {
+            throw new ConcordException.InvalidRequest(
+                    "the query has no filter, so it would delete every key. If that is meant, give"
+                            + " nothing but \"all\": true, --all or Query.all()");
+        }
+    }
+
+    private static void refuse(String filter, Optional<?> withoutEffect) {
+        if (withoutEffect.isPresent()) {
+            throw new ConcordException.InvalidRequest(
+                    "the filter '"
+                            + filter
+                            + "', or a part of it, lets everything pass, as an unset variable or an"
+                            + " empty list does, so the delete would remove more than it says. Give"
+                            + " it a value, or leave it out");
+        }
+    }
+
+    /// A part that is never true only narrows a delete, unless it is negated.
+    private static boolean hasPartThatIsAlways(boolean result, Predicate predicate) {
+        if (isAlways(result, predicate)) {
+            return true;
+        }
+        return switch (predicate) {
+            case Predicate.And(var all) ->
+                    all.stream().anyMatch(it -> hasPartThatIsAlways(result, it));
+            case Predicate.Or(var any) ->
+                    any.stream().anyMatch(it -> hasPartThatIsAlways(result, it));
+            case Predicate.Not(var other) -> hasPartThatIsAlways(!result, other);
+            case Predicate.IncludingRaw(var whole) -> hasPartThatIsAlways(result, whole);
+            default -> false;
+        };
+    }
 
     /// Whether a regular expression is found in every key, as far as asking it can tell.
     ///
     /// An expression that spares only certain keys, such as `^([^t]|t[^m])`, passes any fixed
     /// probes. It needs negated classes for that, so it is asked again without the negation.
-    public static boolean matchesEveryKey(String pattern) {
+    static boolean matchesEveryKey(String pattern) {
         return matchesProbes(pattern) && matchesProbes(pattern.replace("[^", "["));
     }
 
@@ -48,7 +99,7 @@ public final class Trivial {
 
     /// Whether a predicate gives a result for every document, whatever that contains. A search for
     /// an empty text counts as true, although it spares the documents that lack its field.
-    public static boolean isAlways(boolean result, Predicate predicate) {
+    private static boolean isAlways(boolean result, Predicate predicate) {
         return switch (predicate) {
             case Predicate.And(var all) -> result ? allAre(true, all) : oneIs(false, all);
             case Predicate.Or(var any) -> result ? oneIs(true, any) : allAre(false, any);

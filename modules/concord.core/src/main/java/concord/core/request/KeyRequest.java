@@ -1,5 +1,6 @@
 package concord.core.request;
 
+import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Mutation;
@@ -14,6 +15,7 @@ import concord.core.TxnResult;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.query.KeyFilter;
+import concord.core.query.Trivial;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,15 @@ public sealed interface KeyRequest<R> extends Request<R> {
     record Read(Key key) implements KeyRequest<Optional<Entry>>, Pipelined<Optional<Entry>> {}
 
     /// Executes a transaction.
-    record Execute(Txn txn) implements Update<TxnResult> {}
+    ///
+    /// @param isBulk whether the writes of its branch may fail one by one
+    record Execute(Txn txn, boolean isBulk) implements Update<TxnResult> {
+
+        /// Executes a transaction whole or not at all.
+        public Execute(Txn txn) {
+            this(txn, false);
+        }
+    }
 
     /// Carries out several operations as one.
     record ExecuteAll(List<Operation> operations) implements KeyRequest<List<Result>> {
@@ -74,7 +84,21 @@ public sealed interface KeyRequest<R> extends Request<R> {
     record CountFound(Query query) implements KeyRequest<Long> {}
 
     /// Deletes the matches of a query.
-    record DeleteFound(Query query) implements KeyRequest<Changed> {}
+    record DeleteFound(Query query) implements KeyRequest<Changed> {
+
+        /// Refuses a query that does not delete what it says.
+        public DeleteFound {
+            if (query.offset() > 0
+                    || query.limit().isPresent()
+                    || query.after().isPresent()
+                    || query.revision().isPresent()) {
+                throw new ConcordException.InvalidRequest(
+                        "a delete by query removes all current matches: it must not have an offset,"
+                                + " limit, cursor or revision");
+            }
+            Trivial.refuseToDelete(query);
+        }
+    }
 
     /// Returns the plan of a query.
     record Explain(Query query) implements KeyRequest<Plan> {}

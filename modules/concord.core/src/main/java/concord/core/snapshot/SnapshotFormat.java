@@ -30,6 +30,7 @@ import java.util.List;
 /// | 7 | 0.2.0 | indexes that include raw values |
 /// | 8 | 0.3.0 | none; it pairs with command format 7 |
 /// | 9 | 0.6.0 | client sessions |
+/// | 10 | 0.8.0 | a gap in the history |
 ///
 /// Sections that an older format lacks are read as empty.
 ///
@@ -38,14 +39,14 @@ import java.util.List;
 /// encoding changes.
 public final class SnapshotFormat {
 
-    public static final int VERSION = 9;
+    public static final int VERSION = 10;
 
     private static final int OLDEST_VERSION = 2;
 
     private static final int AHEAD_OF_COMMANDS = 1;
 
     /// The number of sections in each format, oldest first.
-    private static final int[] PARTS = {5, 6, 7, 8, 9, 9, 9, 10};
+    private static final int[] PARTS = {5, 6, 7, 8, 9, 9, 9, 10, 10};
 
     private static final byte[] MAGIC = "CONCORD\n".getBytes(StandardCharsets.US_ASCII);
 

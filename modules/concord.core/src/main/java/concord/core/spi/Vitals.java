@@ -10,6 +10,7 @@ import java.util.Optional;
 ///
 /// @param status the member's status
 /// @param oldestRevision the oldest available revision
+/// @param historyRevisions the number of revisions in the history
 /// @param historyBytes the estimated memory used by the history
 /// @param expiredKeys the number of keys expired since the state was last loaded
 /// @param watchers the number of open watches
@@ -19,6 +20,7 @@ import java.util.Optional;
 public record Vitals(
         Status status,
         long oldestRevision,
+        long historyRevisions,
         long historyBytes,
         long expiredKeys,
         int watchers,

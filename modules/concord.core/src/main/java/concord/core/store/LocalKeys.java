@@ -17,6 +17,7 @@ import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.command.Command;
 import concord.core.command.Reply;
+import concord.core.command.Steps;
 import concord.core.machine.ResponseBudget;
 import concord.core.machine.StoreMachine;
 import concord.core.machine.View;
@@ -94,11 +95,23 @@ final class LocalKeys {
                 limits.check(mutation);
                 yield new Command.Write(compressor.compressed(mutation));
             }
-            case KeyRequest.Execute(var txn) -> {
+            case KeyRequest.Execute(var txn, boolean isBulk) -> {
                 limits.check(txn);
-                yield new Command.Transact(compressor.compressed(txn));
+                if (isBulk) {
+                    txn.success().forEach(LocalKeys::requireFitForBulk);
+                }
+                yield new Command.Transact(
+                        compressor.compressed(txn), !isBulk && Steps.canFailInPart(txn));
             }
         };
+    }
+
+    private static void requireFitForBulk(Operation operation) {
+        if (operation instanceof Txn nested && Steps.canFailInPart(nested)) {
+            throw new ConcordException.InvalidRequest(
+                    "a transaction in a bulk has a write with a condition or a touch, and could not"
+                            + " be undone alone; use a compare, or send it as a transaction of its own");
+        }
     }
 
     Object grantAndPut(Duration ttl, Put put, Context context) {
@@ -164,7 +177,7 @@ final class LocalKeys {
             return List.of(); // nothing to do takes no revision, and no wait
         }
         Txn txn = Txn.of(operations.toArray(Operation[]::new));
-        return ((TxnResult) answer(new KeyRequest.Execute(txn), context)).results();
+        return ((TxnResult) answer(new KeyRequest.Execute(txn, true), context)).results();
     }
 
     private long count(Range range, Context context) {
@@ -179,20 +192,6 @@ final class LocalKeys {
     }
 
     private Changed deleteFound(Query query, Context context) {
-        if (query.offset() > 0
-                || query.limit().isPresent()
-                || query.after().isPresent()
-                || query.revision().isPresent()) {
-            throw new ConcordException.InvalidRequest(
-                    "a delete by query removes all current matches: it must not have an offset,"
-                            + " limit, cursor or revision");
-        }
-        if (query.isWholeByMistake()) {
-            throw new ConcordException.InvalidRequest(
-                    "no filter of this query has an effect, as with an empty search text or an"
-                            + " empty 'and', so it would delete every key. If that is meant, leave"
-                            + " the filters out");
-        }
         KeyFilter.requireSize(query);
         return calls.write(new Command.DeleteWhere(query), LocalHandler::changed, context);
     }

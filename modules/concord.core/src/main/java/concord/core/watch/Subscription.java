@@ -68,7 +68,9 @@ final class Subscription implements SignallingWatcher {
 
     /// Returns the number of unread revisions, or 0 while sleeping.
     long lag(long newest) {
-        return sleeps ? 0 : Math.max(0, newest - cursor + 1);
+        return sleeps
+                ? 0
+                : Math.max(0, machine.gap().place(newest) - machine.gap().place(cursor - 1));
     }
 
     /// Wakes the watcher at a revision, unless it is awake, has passed that revision, or does not
@@ -168,7 +170,7 @@ final class Subscription implements SignallingWatcher {
             if (sleeps || cursor > machine.counts().revision()) {
                 return null;
             }
-            long revision = cursor;
+            long revision = machine.gap().next(cursor - 1);
             Changes changes = machine.changes(revision, filter);
             cursor = revision + 1;
             if (changes != null) {

@@ -182,7 +182,7 @@ public final class WatchDispatcher implements AutoCloseable {
 
     private void look(long newest) {
         while (position < newest) {
-            position++;
+            position = machine.gap().next(position);
             long revision = position;
             if (!machine.changedKeys(revision, key -> wake(key, revision))) {
                 // This revision was reclaimed before dispatch. Skip to the oldest retained one,

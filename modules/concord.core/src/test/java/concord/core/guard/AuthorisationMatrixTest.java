@@ -199,7 +199,7 @@ class AuthorisationMatrixTest {
     private static Stream<Object> withItsParts(Object whole) {
         Stream<?> parts =
                 switch (whole) {
-                    case KeyRequest.Execute(Txn txn) -> Stream.of(txn);
+                    case KeyRequest.Execute(Txn txn, _) -> Stream.of(txn);
                     case Txn txn ->
                             Stream.of(txn.compares(), txn.success(), txn.failure())
                                     .flatMap(List::stream);
@@ -217,9 +217,11 @@ class AuthorisationMatrixTest {
             return Optional.empty();
         } catch (ConcordException.Forbidden | ConcordException.Unauthorized e) {
             return Optional.of(e.code());
-        } catch (ConcordException.InvalidRequest | ConcordException.NotFound e) {
+        } catch (ConcordException.InvalidRequest
+                | ConcordException.NotFound
+                | ConcordException.ConditionFailed e) {
             // The request was allowed, but a store in memory has no other members and no audit
-            // trail.
+            // trail, and a condition need not hold.
             return Optional.empty();
         }
     }

@@ -238,7 +238,14 @@ class GoldenBytesTest {
         replies.put("session-opened", new Reply.SessionOpened(0x0102030405060708L));
         replies.put("result-not-kept", new Reply.Refused(Reply.Reason.RESULT_NOT_KEPT, ""));
         assertGolden("command-format-8.txt", commandsOfFormat8(), replies);
-        assertEquals(8, Codec.FORMAT, "the newest format has no golden file");
+    }
+
+    @Test
+    void theCommandThatFormat9Adds() throws IOException {
+        Command command =
+                new Command.Transact(Txn.of(Delete.of("a").when(Condition.PRESENT)), true);
+        assertGolden("command-format-9.txt", Map.of("whole", command), Map.of());
+        assertEquals(9, Codec.FORMAT, "the newest format has no golden file");
     }
 
     @Test
@@ -320,7 +327,7 @@ class GoldenBytesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {7, 8, 9})
+    @ValueSource(ints = {7, 8, 9, 10})
     void snapshotsOfLaterFormats(int version) throws IOException {
         Driver driver = everythingAndWhoMayDoIt();
         driver.format = version - 1;
@@ -328,12 +335,17 @@ class GoldenBytesTest {
         if (driver.format >= Codec.SESSION_FORMAT) {
             driver.ride(List.copyOf(commandsOfFormat8().values()));
         }
+        if (driver.format >= Codec.WHOLE_FORMAT) {
+            Put place = Put.of("locks/a/1", Value.of(1)).lease(77);
+            new LogEntry(1_000, 1_800_000_000_000L, new Command.GrantAndPut(1_000, place))
+                    .ride(driver.machine);
+        }
         Map<String, String> image = Map.of("snapshot", hex(ByteBuffer.wrap(driver.image())));
         Map<String, String> golden = golden("snapshot-format-" + version + ".txt", image);
         assertEquals(golden, image, changed("snapshots", "SnapshotFormat.VERSION"));
 
         assertArrayEquals(driver.image(), assertHolds(driver, golden).image());
-        assertEquals(9, SnapshotFormat.VERSION, "the newest format has no golden file");
+        assertEquals(10, SnapshotFormat.VERSION, "the newest format has no golden file");
     }
 
     private static Driver everything() {

@@ -41,7 +41,7 @@ final class RandomSessions {
 
     private Command change() {
         Command next = commands.next();
-        return next instanceof Command.Transact(var txn) && txn.onlyReads() ? change() : next;
+        return next instanceof Command.Transact(var txn, _) && txn.onlyReads() ? change() : next;
     }
 
     private Ticket ticket() {

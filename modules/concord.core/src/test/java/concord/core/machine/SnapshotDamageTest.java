@@ -15,6 +15,7 @@ import concord.core.property.Mutations;
 import concord.core.property.RandomCommands;
 import concord.core.property.Seeds;
 import concord.core.snapshot.Frames;
+import concord.core.snapshot.SnapshotFormat;
 import java.io.ByteArrayInputStream;
 import java.io.DataOutputStream;
 import java.io.FilterInputStream;
@@ -147,7 +148,9 @@ class SnapshotDamageTest {
     @Test
     void aRefusalSaysWhatIsWrong() throws IOException {
         says("not a Concord snapshot", "CONCORDE".getBytes(StandardCharsets.US_ASCII));
-        says("upgrade to that release", Frames.image(new byte[] {0, 10, 2}));
+        says(
+                "upgrade to that release",
+                Frames.image(new byte[] {0, SnapshotFormat.VERSION + 1, 2}));
         says("has format 1", Frames.image(new byte[] {0, 1, 2}));
         says("3 parts, not 5", Frames.image(new byte[] {0, 2, 3}));
         says("part 9, not 1", Frames.image(new byte[] {0, 2, 5, 9}));

@@ -28,6 +28,7 @@ import concord.core.command.Reply;
 import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
@@ -44,7 +45,9 @@ final class Draft {
     private final NavigableMap<Key, Entry> entries;
     private final Revisions revisions;
     private long revision;
-    private boolean amendsNothing;
+
+    /// Why steps have failed, in order.
+    private final List<Reply> refusals = new ArrayList<>();
 
     Draft(Keys before, Instant now, Revisions revisions) {
         this.revisions = revisions;
@@ -77,9 +80,12 @@ final class Draft {
         return asked < floor ? Optional.of(new Reply.TooOld(asked, floor)) : Optional.empty();
     }
 
-    Reply execute(Txn txn) {
+    Reply execute(Txn txn, boolean isWhole) {
         TxnResult result = withRevision(branch(txn));
-        return amendsNothing ? Model.missing("key to amend") : new Reply.ToTransact(result);
+        return refusals.stream()
+                .filter(it -> isWhole || !it.equals(Model.CONFLICT))
+                .findFirst()
+                .orElse(new Reply.ToTransact(result));
     }
 
     /// Compares see the state before the first operation. An empty range is like an absent key.
@@ -151,6 +157,7 @@ final class Draft {
         Optional<Entry> previous = old.filter(_ -> put.returnsPrevious());
         Outcome outcome = judge(put.condition(), old);
         if (outcome != Outcome.DONE) {
+            refusals.add(Model.CONFLICT);
             return new Written(outcome, before.revision(), previous);
         }
         revision = before.revision() + 1;
@@ -172,7 +179,7 @@ final class Draft {
     private Written amend(Amend amend) {
         Entry old = entries.get(amend.key());
         if (old == null) {
-            amendsNothing = true;
+            refusals.add(Model.missing("key to amend"));
             return new Written(Outcome.NOT_FOUND, revision, Optional.empty());
         }
         Lifetime kept =
@@ -189,6 +196,11 @@ final class Draft {
         Optional<Entry> old = keys().get(delete.key());
         Optional<Entry> previous = old.filter(_ -> delete.returnsPrevious());
         Outcome outcome = old.isEmpty() ? Outcome.NOT_FOUND : judge(delete.condition(), old);
+        if (old.isPresent()
+                ? outcome != Outcome.DONE
+                : !List.of(Condition.ALWAYS, Condition.ABSENT).contains(delete.condition())) {
+            refusals.add(Model.CONFLICT);
+        }
         if (outcome != Outcome.DONE) {
             return new Deleted(outcome, before.revision(), previous);
         }
@@ -199,6 +211,7 @@ final class Draft {
     private Touched touch(Touch touch) {
         Entry old = entries.get(touch.key());
         if (old == null) {
+            refusals.add(Model.CONFLICT);
             return new Touched(Outcome.NOT_FOUND, before.revision());
         }
         revision = before.revision() + 1;

@@ -162,6 +162,13 @@ final class KeySpace {
         revisions.replace(stored, now);
     }
 
+    /// Takes a later revision, which changes nothing and leaves the history whole.
+    void leaveOutUpTo(long revision) {
+        Keys next = new Keys(revision, stored.entries());
+        revisions.add(stored, next, now, Change.Type.DELETE);
+        stored = next;
+    }
+
     private void advance(NavigableMap<Key, Entry> entries, Change.Type removal) {
         Keys next = new Keys(revision() + 1, entries);
         revisions.add(stored, next, now, removal);

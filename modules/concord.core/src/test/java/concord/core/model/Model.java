@@ -1,5 +1,7 @@
 package concord.core.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import concord.core.Amend;
 import concord.core.Change;
 import concord.core.Entry;
@@ -14,6 +16,7 @@ import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.auth.Permission;
 import concord.core.command.AccessCommand;
+import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.Reply.Reason;
@@ -21,12 +24,14 @@ import concord.core.command.RestoreCommand;
 import concord.core.machine.StateBounds;
 import concord.core.request.Attribute;
 import concord.core.request.Permit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The store as the manual describes it, with a copy of all entries for every revision. It has no
 /// postings, no budget of work or results, and no backup files.
@@ -40,6 +45,9 @@ public final class Model {
 
     /// A history that starts this far above a revision already continues above it.
     private static final long MARGIN = 1_000_000_000;
+
+    private static final Instant FIRST_YEAR = Instant.parse("2025-01-01T00:00:00Z");
+    private static final long A_YEAR = 50 * Duration.ofDays(365).toMillis();
 
     private final int format;
     private final StateBounds bounds;
@@ -126,9 +134,15 @@ public final class Model {
     /// @param real the store's [#comparable] reply, which decides where the manual leaves a choice
     public Reply apply(Command command, Reply real) {
         return switch (command) {
-            case Command.Write(Mutation<?> mutation) -> write(mutation);
-            case Command.Transact(Txn txn) ->
-                    firstReplies.once(txn, space.now, format, bounds, real, () -> transact(txn));
+            case Command.Write(Mutation<?> mutation) -> {
+                skipAtFirstLock(mutation);
+                yield write(mutation);
+            }
+            case Command.Transact(Txn txn, boolean isWhole) -> {
+                skipAtFirstLock(txn);
+                yield firstReplies.once(
+                        txn, space.now, format, bounds, real, () -> transact(txn, isWhole));
+            }
             case Command.OpenSession open -> firstReplies.sessions.open(open, real);
             case Command.Numbered(var ticket, Command numbered) ->
                     firstReplies.sessions.once(ticket, bounds, real, () -> apply(numbered, real));
@@ -138,17 +152,19 @@ public final class Model {
                 yield new Reply.Counted(found.size(), space.revision());
             }
             case Command.Tick(long compactTo) -> {
-                floor = Math.clamp(compactTo, floor, space.revision());
+                floor = revisions.atOrBefore(Math.clamp(compactTo, floor, space.revision()));
                 yield done();
             }
             case Command.CreateIndex(Index index) -> create(index);
             case Command.DropIndex(String name) -> space.removed(indexes.remove(name) != null);
             case Command.Grant(long ttlMillis) -> space.renew(space.freeId(), ttlMillis);
             case Command.GrantChosen(long id, long ttlMillis) -> grant(id, ttlMillis);
-            case Command.GrantAndPut both ->
-                    grant(both.lease(), both.ttlMillis()).equals(CONFLICT)
-                            ? CONFLICT
-                            : write(both.put());
+            case Command.GrantAndPut both -> {
+                skipAtFirstLock(both.put());
+                yield grant(both.lease(), both.ttlMillis()).equals(CONFLICT)
+                        ? CONFLICT
+                        : write(both.put());
+            }
             case Command.KeepAlive(long id) ->
                     space.lease(id)
                             .map(it -> space.renew(id, it.ttl().toMillis()))
@@ -190,13 +206,42 @@ public final class Model {
     }
 
     private Reply write(Mutation<?> mutation) {
-        Reply reply = transact(Txn.of(mutation));
+        Reply reply = transact(Txn.of(mutation), false);
         return reply instanceof Reply.ToTransact(TxnResult result)
                 ? new Reply.ToWrite((Mutation.Effect) result.results().getFirst())
                 : reply;
     }
 
-    private Reply transact(Txn txn) {
+    /// The revision follows the clock, by 50 for each millisecond since 2025, if that is set.
+    private void skipAtFirstLock(Operation operation) {
+        long ofClock = 50 * Duration.between(FIRST_YEAR, space.now).toMillis();
+        long before = space.revision();
+        if (format >= Codec.WHOLE_FORMAT
+                && before < A_YEAR
+                && A_YEAR <= ofClock
+                && isLock(operation)) {
+            space.leaveOutUpTo(ofClock);
+            Attribute gap = attributes.getOrDefault("history/gap", Attribute.UNSET);
+            attributes.put(
+                    "history/gap", gap.next((before + " " + ofClock).getBytes(UTF_8), false));
+        }
+    }
+
+    private static boolean isLock(Operation operation) {
+        if (operation instanceof Txn txn) {
+            return Stream.concat(txn.success().stream(), txn.failure().stream())
+                    .anyMatch(Model::isLock);
+        }
+        return operation instanceof Put put
+                && put.lifetime() instanceof Lifetime.Leased(long id)
+                && put.key()
+                        .toString()
+                        .matches(
+                                "(?s)(locks|rwlocks|elections)/.*|(.*/)?(%x|%<016x[^/]*)"
+                                        .formatted(id));
+    }
+
+    private Reply transact(Txn txn, boolean isWhole) {
         space.expireCompared(txn);
         List<Key> written = new ArrayList<>();
         for (Operation step : draft().steps(txn).toList()) {
@@ -212,7 +257,7 @@ public final class Model {
         }
         space.expire(written);
         Draft draft = draft();
-        Reply reply = draft.execute(txn);
+        Reply reply = draft.execute(txn, isWhole);
         if (reply instanceof Reply.ToTransact) {
             if (indexes.values().stream().anyMatch(draft.keys()::violates)) {
                 return CONFLICT;

@@ -43,7 +43,16 @@ public final class Revisions {
     /// What a read of a revision sees. One log entry removes its expired keys in several revisions,
     /// and none of those shows any of them.
     public Optional<Keys> at(long revision) {
-        return Optional.ofNullable(all.get(revision)).map(it -> it.keys.aliveAt(it.time));
+        return Optional.ofNullable(all.get(atOrBefore(revision)))
+                .map(it -> new Keys(revision, it.keys.aliveAt(it.time).entries()));
+    }
+
+    /// The revision itself, or the last one before it if the store's first lock has skipped it.
+    long atOrBefore(long revision) {
+        var next = all.ceilingEntry(revision);
+        return next == null || next.getValue().changes.isEmpty()
+                ? revision
+                : all.floorKey(revision);
     }
 
     /// What a watch must deliver for the revisions from one to another. A replacement of the store,

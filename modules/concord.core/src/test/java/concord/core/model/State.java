@@ -102,7 +102,7 @@ public record State(
         return draft.steps(txn)
                 .flatMap(it -> Draft.unreadable(it, floor, revision()).stream())
                 .findFirst()
-                .orElseGet(() -> draft.execute(txn));
+                .orElseGet(() -> draft.execute(txn, true));
     }
 
     public long revision() {

@@ -241,9 +241,10 @@ class OperationsTest {
                     }
                 };
         try (Concord concord = open(recorder, picky)) {
-            concord.store().get("a");
-            assertThrows(ConcordException.class, () -> concord.store().get(Key.of("a"), 99));
-            concord.store().async().get("a").join();
+            Store weaker = concord.store().reading(Consistency.LEADER);
+            weaker.get("a");
+            assertThrows(ConcordException.class, () -> weaker.get(Key.of("a"), 99));
+            weaker.async().get("a").join();
             concord.store().reading(Consistency.STRONG).get("a");
             concord.store().put("a", Value.of(1));
             assertEquals(

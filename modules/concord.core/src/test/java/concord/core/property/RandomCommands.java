@@ -56,7 +56,7 @@ public final class RandomCommands {
     /// Any command, but none about access or restores.
     public Command next() {
         return switch (choose.below(16)) {
-            case 0, 1 -> new Command.Transact(txn(this::operation));
+            case 0, 1 -> new Command.Transact(txn(this::operation), choose.oneIn(2));
             case 2 -> retry();
             case 3, 4 -> aboutExpiry();
             case 5, 6 -> aboutIndexes();
@@ -73,9 +73,12 @@ public final class RandomCommands {
             case 2 -> new Command.KeepAlive(lease());
             case 3 -> new Command.Revoke(lease());
             case 4, 5, 6 -> new Command.GrantAndPut(choose.ttlMillis(), put().lifetime(leased()));
-            case 7 -> new Command.Write(put().lifetime(leased()));
+            case 7 ->
+                    new Command.Write(
+                            (choose.oneIn(4) ? Put.of("locks/a/1", values.value()) : put())
+                                    .lifetime(leased()));
             case 8, 9 -> new Command.Transact(txn(this::operation));
-            default -> new Command.Write(put().ttl(ttl()));
+            default -> new Command.Write(put().lifetime(Lifetime.ttl(ttl())));
         };
     }
 

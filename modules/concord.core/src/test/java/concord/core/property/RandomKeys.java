@@ -81,8 +81,8 @@ public final class RandomKeys {
         Query query = choose.oneIn(3) ? textQuery().reversed() : textQuery();
         query = choose.oneIn(3) ? query.after(edge()) : query;
         query = choose.oneIn(3) ? query.withoutValues() : query;
-        query = choose.oneIn(4) ? query.range(edge(), edge()) : query;
-        query = choose.oneIn(4) ? query.offset(limit()) : query;
+        query = choose.oneIn(4) && query.from().isEmpty() ? query.range(edge(), edge()) : query;
+        query = choose.oneIn(4) && query.after().isEmpty() ? query.offset(limit()) : query;
         return choose.oneIn(2) ? query.limit(limit()) : query;
     }
 

@@ -1,5 +1,6 @@
 package concord.core.query;
 
+import static concord.core.query.Matcher.Times.AS_TIMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -98,8 +99,8 @@ class PredicateTest {
     @Test
     void nothingHoldsOfRawBytes() {
         StoredValue raw = StoredValue.of(Value.raw(new byte[] {'1'}));
-        assertTrue(!Matcher.of(Predicate.exists("")).matches(raw, false));
-        assertTrue(!Matcher.of(Predicate.exists("").not()).matches(raw, false));
+        assertEquals(Verdict.NO, Matcher.of(Predicate.exists(""), AS_TIMES).on(raw, false));
+        assertEquals(Verdict.NO, Matcher.of(Predicate.exists("").not(), AS_TIMES).on(raw, false));
     }
 
     @Test
@@ -146,6 +147,6 @@ class PredicateTest {
     }
 
     private static boolean matches(Predicate predicate, String json) {
-        return Matcher.of(predicate).matches(Value.json(json).bytes());
+        return Matcher.of(predicate, AS_TIMES).on(Value.json(json).bytes()) == Verdict.YES;
     }
 }

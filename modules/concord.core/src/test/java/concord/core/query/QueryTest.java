@@ -10,6 +10,7 @@ import concord.core.Key;
 import concord.core.Predicate;
 import concord.core.Query;
 import concord.core.Value;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,12 +67,12 @@ class QueryTest {
                         .range(Key.of("a"), Key.of("b"))
                         .where(Predicate.equal("/a", Value.of(1)))
                         .reversed()
-                        .offset(3)
                         .limit(4)
-                        .after(Key.of("k"))
                         .withoutValues()
                         .at(1L << 40);
-        assertEquals(query, Query.parse(query.toJson()));
+        for (Query it : List.of(query.offset(3), query.after(Key.of("k")))) {
+            assertEquals(it, Query.parse(it.toJson()));
+        }
         assertEquals(Query.all(), Query.parse("{}"));
         assertEquals("{}", Query.all().toJson());
     }

@@ -1,9 +1,9 @@
 package concord.core.query;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
@@ -68,10 +68,11 @@ class TrivialTest {
     @Test
     void aSearchForAnEmptyTextIsNoFilter() {
         Predicate empty = Predicate.startsWith("/state", "");
-        assertTrue(Query.all().where(empty).isWholeByMistake());
-        assertTrue(
-                Query.all().where(Predicate.contains("/state", Value.of(""))).isWholeByMistake());
-        assertFalse(Query.all().where(empty.not()).isWholeByMistake());
-        assertFalse(Query.withPrefix("jobs/").where(empty).isWholeByMistake());
+        for (Predicate it : List.of(empty, Predicate.contains("/state", Value.of("")))) {
+            assertThrows(
+                    ConcordException.InvalidRequest.class,
+                    () -> Trivial.refuseToDelete(Query.withPrefix("jobs/").where(it)));
+        }
+        assertDoesNotThrow(() -> Trivial.refuseToDelete(Query.all().where(empty.not())));
     }
 }

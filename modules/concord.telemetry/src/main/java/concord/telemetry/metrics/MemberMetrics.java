@@ -57,7 +57,7 @@ final class MemberMetrics {
                 all,
                 "concord_history_revisions",
                 "Number of past revisions that can be read.",
-                status.revision() - vitals.oldestRevision());
+                vitals.historyRevisions());
         gauge(
                 all,
                 "concord_history_bytes",

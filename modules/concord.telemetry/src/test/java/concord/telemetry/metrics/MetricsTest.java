@@ -340,6 +340,7 @@ class MetricsTest {
                         0,
                         0,
                         0,
+                        0,
                         Optional.of(new AuditCounts(5, 2, 3, 1)),
                         List.of());
         assertEquals(
@@ -396,7 +397,7 @@ class MetricsTest {
             Status status =
                     new Status(
                             "n1", Role.FOLLOWER, leader, 1, 0, 0, false, Optional.empty(), 0, 0, 0);
-            Vitals vitals = new Vitals(status, 0, 0, 0, 0, 0, Optional.empty(), List.of());
+            Vitals vitals = new Vitals(status, 0, 0, 0, 0, 0, 0, Optional.empty(), List.of());
             assertEquals(
                     leader.isPresent(),
                     MemberMetrics.collect(vitals, concord.memory()).stream()

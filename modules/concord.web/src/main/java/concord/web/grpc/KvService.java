@@ -12,6 +12,8 @@ import concord.core.Touched;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.Written;
+import concord.core.facade.StoreFacade;
+import concord.core.request.KeyRequest;
 import concord.proto.Entries;
 import concord.proto.Operations;
 import concord.proto.Ranges;
@@ -181,13 +183,14 @@ final class KvService {
     }
 
     private TxnResponse txn(Call call, TxnRequest request) {
-        Txn txn = Transactions.txn(request);
-        Store store = resolver.store(call);
+        KeyRequest.Execute execute = Transactions.request(request, call.receipt() != null);
+        Txn txn = execute.txn();
+        StoreFacade store = (StoreFacade) resolver.store(call);
         TxnResult result;
         if (txn.onlyReads()) {
             result = call.read(() -> store.txn(txn), TxnResult::bytes);
         } else {
-            result = store.txn(txn);
+            result = store.handler().handle(execute, store.context());
             call.holdWritten(result.bytes());
         }
         return Transactions.message(txn, result);

@@ -67,7 +67,7 @@ final class QueryService {
         int left = limit - page.entries().size();
         if (next.isPresent() && left > 0) {
             // One extra entry shows whether more follow.
-            Query wider = query.after(next.get()).offset(0).at(revision).limit(left + 1);
+            Query wider = query.offset(0).after(next.get()).at(revision).limit(left + 1);
             next = rest(call, store.reading(Consistency.EVENTUAL), wider, left, parts);
         }
         var last = QueryResponse.newBuilder().addAllEntries(parts.rest()).setRevision(revision);
@@ -95,7 +95,9 @@ final class QueryService {
     }
 
     private DeleteWhereResponse delete(Call call, QueryRequest request) {
-        long deleted = resolver.store(call).deleteWhere(Ranges.query(request));
+        Query query = Ranges.query(request);
+        boolean isAll = request.getAll() && query.equals(Query.all());
+        long deleted = resolver.store(call).deleteWhere(isAll ? Query.all() : query);
         return DeleteWhereResponse.newBuilder().setDeleted(deleted).build();
     }
 

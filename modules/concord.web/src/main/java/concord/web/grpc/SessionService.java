@@ -4,7 +4,9 @@ import concord.core.ConcordException;
 import concord.core.Txn;
 import concord.core.TxnResult;
 import concord.core.facade.AccessFacade;
+import concord.core.facade.StoreFacade;
 import concord.core.request.Futures;
+import concord.core.request.KeyRequest;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Receipt;
 import concord.core.request.Ticket;
@@ -92,15 +94,15 @@ final class SessionService {
     }
 
     private Begun begin(Call call, PipelineRequest.Write write, Receipt receipt) {
-        Txn txn = Transactions.txn(write.getTxn());
+        KeyRequest.Execute execute = Transactions.request(write.getTxn(), true);
         Arrival arrival = call.arrival();
         if (write.hasTraceparent()) {
             TraceContext own =
                     TraceContext.of(Optional.of(write.getTraceparent()), Optional.empty());
             arrival = new Arrival(arrival.entrance(), arrival.remote(), own);
         }
-        var store = CallResolver.store(call, resolver.access(call, arrival, receipt));
-        return new Begun(txn, receipt, store.async().txn(txn));
+        var store = (StoreFacade) CallResolver.store(call, resolver.access(call, arrival, receipt));
+        return new Begun(execute.txn(), receipt, store.handler().begin(execute, store.context()));
     }
 
     /// Sends the answers up to the first that is not final, and fails the call with that one.

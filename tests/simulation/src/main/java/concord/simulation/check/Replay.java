@@ -203,7 +203,7 @@ public final class Replay {
             Instant now = Instant.ofEpochMilli(machine.timeMillis());
             StateBounds bounds = machine.bounds();
             return switch (command) {
-                case Command.Transact(Txn txn) ->
+                case Command.Transact(Txn txn, _) ->
                         firstReplies.once(
                                 txn, now, machine.reachedFormat(), bounds, reply, () -> reply);
                 case Command.OpenSession open -> firstReplies.sessions.open(open, reply);

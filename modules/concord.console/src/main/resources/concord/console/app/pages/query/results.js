@@ -88,9 +88,12 @@ function Export({query}) {
     <//>`;
 }
 
+const hasFilter = query =>
+  Object.keys(query).some(it => query[it] !== undefined && !['order', 'keys_only'].includes(it));
+
 const Delete = ({query, matches}) => html`
   <${Action} label="Delete matches" title="Delete all matches?" danger
-    request=${() => post('/query/delete', query)}
+    request=${() => post('/query/delete', hasFilter(query) ? query : {all: true})}
     result=${({deleted}) => `Deleted ${count(deleted, 'key')}.`}>
     <p>This query had ${matches}. Every key that matches when you confirm will be deleted.</p>
     <pre>${stringify(query)}</pre>
