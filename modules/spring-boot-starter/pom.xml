@@ -215,7 +215,7 @@
               <reportNameSuffix>boot3</reportNameSuffix>
               <!-- These name classes that only Spring Boot 4 has. -->
               <excludes>
-                <exclude>ActuatorTest, DefaultsTest, JavadocExamplesTest, LazyActuatorMapperTest, LockRegistryTest, QuietRatisTest, StarterTest, WebSliceTest, *$*</exclude>
+                <exclude>ActuatorTest, DefaultsTest, Jackson3CodecTest, JavadocExamplesTest, LazyActuatorMapperTest, LockRegistryTest, QuietRatisTest, StarterTest, WebSliceTest, *$*</exclude>
               </excludes>
               <classpathDependencyExcludes>org.springframework*:*,io.micrometer:*,io.prometheus:*,tools.jackson.core:*</classpathDependencyExcludes>
               <additionalClasspathDependencies>

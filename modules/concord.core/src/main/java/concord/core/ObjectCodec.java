@@ -8,8 +8,7 @@ import java.lang.reflect.Type;
 import java.time.temporal.Temporal;
 import java.util.Calendar;
 import java.util.Date;
-import java.util.Objects;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Converts application objects to and from JSON for [Store#objects].
 public interface ObjectCodec {
@@ -64,10 +63,16 @@ public interface ObjectCodec {
 
             @Override
             public boolean isExact(Class<?> type) {
-                return Stream.of(Temporal.class, Date.class, Calendar.class)
-                                .noneMatch(time -> time.isAssignableFrom(type))
-                        && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                                .allMatch(it -> mapper.findMixInClassFor(it) == null);
+                return !(Temporal.class.isAssignableFrom(type)
+                        || Date.class.isAssignableFrom(type)
+                        || Calendar.class.isAssignableFrom(type)
+                        || hasMixIn(type));
+            }
+
+            private boolean hasMixIn(@Nullable Class<?> type) {
+                return type != null
+                        && (mapper.findMixInClassFor(type) != null
+                                || hasMixIn(type.getSuperclass()));
             }
 
             @Override

@@ -51,7 +51,9 @@ final class Comparer {
             return fields(put, read);
         }
         return switch (put) {
-            case Number one when read instanceof Number -> value(put, read);
+            // JSON has one type of number, so an untyped Long may come back as an Integer.
+            case Number one when read instanceof Number ->
+                    put.getClass() == read.getClass() ? value(put, read) : null;
             case JsonNode tree -> null;
             case Collection<?> all when read instanceof Collection<?> copy ->
                     besideContent(put, read, elements(all, copy));

@@ -65,7 +65,7 @@ final class Likeness {
         };
     }
 
-    /// JSON has one type of number, so a `Long` may come back as an `Integer`.
+    /// An `AtomicLong` has no `equals`, and that of a `BigDecimal` compares its scale.
     private static boolean areSame(Number one, Number other) {
         try {
             return one.equals(other)
