@@ -54,7 +54,8 @@ class OldJacksonTest {
         public static void main(String[] args) throws IOException {
             try (Concord concord = Concord.inMemory()) {
                 judgesRawValues(concord.store());
-                for (String text : List.of("foo\uff0cbar", "x".repeat(999) + EMOJI, EMOJI.repeat(9_000))) {
+                for (String text :
+                        List.of("foo\uff0cbar", "x".repeat(999) + EMOJI, EMOJI.repeat(9_000))) {
                     keeps(concord.store(), text);
                 }
                 String half = EMOJI.charAt(0) + "...";
@@ -68,7 +69,8 @@ class OldJacksonTest {
 
         private static void judgesRawValues(Store store) {
             Predicate inEurope = Predicate.equal("/zone", Value.of("eu")).includingRaw();
-            for (String name : List.of("\\ud83d\\udc4d", "\\u0061".repeat(50_000), "\\u0061".repeat(50_001))) {
+            for (String name :
+                    List.of("\\ud83d\\udc4d", "\\u0061".repeat(50_000), "\\u0061".repeat(50_001))) {
                 store.put("raw", ("{\"" + name + "\":3,\"zone\":\"eu\"}").getBytes(UTF_8));
                 assertEquals(
                         name.length() <= 6 * 50_000 ? 1 : 0,
@@ -100,15 +102,23 @@ class OldJacksonTest {
     @ValueSource(strings = {"2.18.0", "2.21.1"})
     void changesNoVerdictAndNoText(String version) throws IOException {
         String release = "-" + version.substring(0, version.lastIndexOf('.'));
-        String ours = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        String ours =
+                System.getProperty(
+                        "surefire.test.class.path", System.getProperty("java.class.path"));
         try (Stream<Path> old = Files.list(ROOT.resolve("tests/system/target/old-jackson"))) {
-            Stream<String> jars = old.filter(it -> it.getFileName().toString().contains(release)).map(Path::toString);
+            Stream<String> jars =
+                    old.filter(it -> it.getFileName().toString().contains(release))
+                            .map(Path::toString);
             Process process =
                     new ProcessBuilder(
                                     Path.of(System.getProperty("java.home"), "bin/java").toString(),
                                     "-XX:TieredStopAtLevel=1",
                                     "-cp",
-                                    Stream.concat(jars, Stream.of(ours)).collect(Collectors.joining(File.pathSeparator)),
+                                    Stream.concat(
+                                                    jars,
+                                                    Stream.of(ours.split(File.pathSeparator, -1)))
+                                            .filter(it -> !it.contains("telemetry"))
+                                            .collect(Collectors.joining(File.pathSeparator)),
                                     Application.class.getName())
                             .redirectErrorStream(true)
                             .start();
