@@ -20,6 +20,7 @@ import concord.web.http.LeaderCheck;
 import concord.web.http.Route;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -64,7 +65,8 @@ final class WatchRoutes {
     }
 
     /// Starts a watch. An `EventSource` reconnects when a stream ends, but not after an error
-    /// status, so it gets an empty stream while watching is unavailable.
+    /// status, so it gets an empty stream while watching is unavailable. Its next connection may
+    /// lead to another member.
     private Answer watch(Exchange exchange) {
         try {
             return begun(exchange);
@@ -73,7 +75,8 @@ final class WatchRoutes {
                     || exchange.header(HeaderNames.ACCEPT).filter(TYPE::equals).isEmpty()) {
                 throw e;
             }
-            return Answer.text(TYPE, UTF_8.encode("retry: 1000\n: " + e.getMessage() + "\n\n"));
+            return Answer.text(TYPE, UTF_8.encode("retry: 1000\n: " + e.getMessage() + "\n\n"))
+                    .with(HeaderValues.CONNECTION_CLOSE);
         }
     }
 

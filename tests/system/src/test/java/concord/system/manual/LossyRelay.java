@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/// Passes TCP on to a member, and can make it look as if that had died just after a write.
+/// Passes TCP on to a member, and can make it look as if that had died just after a write, or had
+/// fallen silent.
 final class LossyRelay implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -19,6 +20,8 @@ final class LossyRelay implements AutoCloseable {
 
     /// The revision whose answer is to be lost.
     private long fatal = Long.MAX_VALUE;
+
+    private volatile boolean isSilent;
 
     LossyRelay(URI member, LongSupplier revision) throws IOException {
         this.revision = revision;
@@ -32,6 +35,11 @@ final class LossyRelay implements AutoCloseable {
     /// Cuts all connections once the member has applied the next write, and before it answers.
     synchronized void loseTheNextAnswer() {
         fatal = revision.getAsLong() + 1;
+    }
+
+    /// Drops all bytes from here on, but keeps and accepts connections, as a paused process does.
+    void fallSilent() {
+        isSilent = true;
     }
 
     private synchronized void cutIfDue() {
@@ -62,7 +70,7 @@ final class LossyRelay implements AutoCloseable {
             to.setTcpNoDelay(true);
             for (int read; (read = from.getInputStream().read(bytes)) >= 0; ) {
                 beforePassing.run();
-                to.getOutputStream().write(bytes, 0, read);
+                to.getOutputStream().write(bytes, 0, isSilent ? 0 : read);
             }
         } catch (IOException e) {
             // cut

@@ -1,6 +1,9 @@
 package concord.system.manual;
 
+import static java.net.http.HttpClient.Version.HTTP_1_1;
+import static java.net.http.HttpClient.Version.HTTP_2;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.client.Client;
 import concord.core.Concord;
 import concord.core.ConcordException.ValueTooLarge;
+import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
@@ -18,23 +22,31 @@ import concord.core.WriteOutcome;
 import concord.image.Image;
 import concord.testkit.Await;
 import concord.testkit.FreePorts;
+import concord.testkit.Served;
 import concord.testkit.ServerProcess;
 import concord.testkit.ShellExample;
+import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the proxy configurations of `docs/deployment.md`, changing only addresses, paths and the
 /// number of members.
@@ -62,6 +74,9 @@ class ProxiesIT {
     private LossyRelay relay;
     private String etcd;
 
+    /// The addresses behind the proxy.
+    private List<String> members;
+
     @BeforeEach
     void open() throws Exception {
         member =
@@ -78,6 +93,8 @@ class ProxiesIT {
                                         directory.resolve("data").toString())));
         List<URI> back = member.serve().stream().map(URI::create).toList();
         relay = new LossyRelay(back.getFirst(), () -> member.status().revision());
+        // nginx needs other members to repeat a request, and shuns each that has failed.
+        members = Collections.nCopies(30, relay.authority());
         etcd = back.getLast().getAuthority();
         run(
                 "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=proxy -addext subjectAltName=IP:127.0.0.1 -out concord.pem -keyout concord.pem.key");
@@ -126,6 +143,7 @@ class ProxiesIT {
 
     @Test
     void haproxy() throws Exception {
+        members = List.of(relay.authority());
         Files.writeString(
                 directory.resolve("stats.conf"),
                 "listen stats\n bind unix@stats\n mode http\n stats uri /\n");
@@ -145,6 +163,51 @@ class ProxiesIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"nginx,cut off", "nginx,silent", "haproxy,cut off", "haproxy,silent"})
+    void callersGetAwayFromAFailedMember(String proxy, String fault) throws Exception {
+        Files.writeString(directory.resolve("nginx.conf"), NGINX);
+        String options =
+                proxy.equals("nginx") ? "-e stderr -p . -c nginx.conf" : "-db -f proxy.conf";
+        List<AutoCloseable> open = new ArrayList<>();
+        try (TestCluster cluster = TestCluster.of(3).start(directory.resolve("cluster"))) {
+            Map<String, LossyRelay> relays = new TreeMap<>();
+            for (String id : cluster.ids()) {
+                Served server = Served.over(cluster.member(id));
+                var toMember = new LossyRelay(URI.create(server.address()), () -> 0);
+                relays.put(id, toMember);
+                open.addAll(List.of(toMember, server));
+            }
+            members = relays.values().stream().map(LossyRelay::authority).toList();
+            try (var _ = start(proxy, options);
+                    var old = new PooledCaller(front, directory.resolve("concord.pem"), HTTP_1_1);
+                    var shared =
+                            new PooledCaller(front, directory.resolve("concord.pem"), HTTP_2)) {
+                old.awaitSteadyWrites();
+                shared.awaitSteadyWrites();
+
+                String victim = shared.member();
+                if (fault.equals("silent")) {
+                    requireNonNull(relays.get(victim)).fallSilent();
+                } else {
+                    cluster.network().isolate(victim);
+                }
+
+                old.awaitSteadyWrites();
+                shared.awaitSteadyWrites();
+                cluster.network().heal();
+                Store store = cluster.awaitLeader().store().timeout(Await.PATIENCE);
+                store.list(Range.all())
+                        .entries()
+                        .forEach(it -> assertEquals(1, it.version(), it::toString));
+            }
+        } finally {
+            for (AutoCloseable part : open) {
+                part.close();
+            }
+        }
+    }
+
     private ServerProcess start(String proxy, String options) throws Exception {
         return start(proxy, options, "");
     }
@@ -160,19 +223,27 @@ class ProxiesIT {
                         "*:2379",
                         "127.0.0.1:" + ports.getLast(),
                         "10.0.0.1:4000",
-                        relay.authority(),
+                        "MEMBER",
                         "10.0.0.1:2379",
                         etcd,
                         "/etc/ssl/private",
                         directory.toString());
         String block = page.split("```" + proxy, 2)[1].split("```", 2)[0];
-        // nginx needs other members to repeat a request, and shuns each that has failed.
-        block = block.replace("server 10.0.0.1:4000;", "server 10.0.0.1:4000;".repeat(30));
-        Files.writeString(
-                directory.resolve("proxy.conf"),
+        block =
                 Pattern.compile("[*\\d.]+:\\d+|/etc/ssl/private")
                         .matcher(block)
-                        .replaceAll(it -> requireNonNull(here.get(it.group()), it.group())));
+                        .replaceAll(it -> requireNonNull(here.get(it.group()), it.group()));
+        Files.writeString(
+                directory.resolve("proxy.conf"),
+                Pattern.compile("server .*MEMBER.*")
+                        .matcher(block)
+                        .replaceAll(line ->
+                                IntStream.range(0, members.size())
+                                        .mapToObj(i ->
+                                                line.group()
+                                                        .replace("n1", "n" + i)
+                                                        .replace("MEMBER", members.get(i)))
+                                        .collect(joining("\n"))));
         return ServerProcess.start(
                 new ProcessBuilder((proxy + " " + options).split(" "))
                         .directory(directory.toFile()));
