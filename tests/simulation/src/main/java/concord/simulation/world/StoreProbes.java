@@ -153,7 +153,12 @@ public final class StoreProbes {
     }
 
     public static void watches(
-            Watcher watcher, Object dispatcher, Object machine, Watch watch, long first) {
+            Watcher watcher,
+            Object dispatcher,
+            Object machine,
+            Watch watch,
+            Object level,
+            long first) {
         world().era.watches.begins(watcher, watch, first);
     }
 
