@@ -84,7 +84,7 @@ public class LeaderAutoConfiguration {
         return member == null
                 ? !MemberProperties.isTest(environment)
                 : !ClusterSettings.isStandalone(member.settings())
-                        && !MemberProperties.isThrowaway(environment);
+                        && !MemberProperties.isThrowaway(environment, member.settings());
     }
 
     /// Resolves the election's name. A placeholder in it gets its value from the store only if the

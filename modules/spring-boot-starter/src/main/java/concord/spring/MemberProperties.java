@@ -77,7 +77,7 @@ final class MemberProperties {
         boolean serves =
                 isOn(environment, "serve") && (!isTestDefault || mayServeInTest(environment));
         Concord member =
-                isTestDefault || isOn(environment, "in-memory")
+                isTestDefault || InMemory.isChosen(environment, settings)
                         ? Concord.inMemory(settings, observers, Surroundings.REAL)
                         : durable(settings, observers, discovery);
         try {
@@ -115,8 +115,8 @@ final class MemberProperties {
     }
 
     /// Whether this run is for development, a test or training, and so has no other instances.
-    static boolean isThrowaway(Environment environment) {
-        return isOn(environment, "in-memory") || isTest(environment) || isTrainingRun();
+    static boolean isThrowaway(Environment environment, Settings settings) {
+        return InMemory.isChosen(environment, settings) || isTest(environment) || isTrainingRun();
     }
 
     /// Test contexts cannot share a fixed port either.

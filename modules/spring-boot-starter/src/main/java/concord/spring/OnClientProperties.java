@@ -3,15 +3,18 @@ package concord.spring;
 import concord.core.ConcordException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.springframework.aot.AotDetector;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
 /// Matches if any `concord.client` property is set, even a misspelled one. Falling back to an
-/// embedded member would give each instance a store of its own, without mutual exclusion.
+/// embedded member would give each instance a store of its own, without mutual exclusion. Only
+/// [InMemory] overrides it.
 final class OnClientProperties implements Condition {
 
     static final String CLIENT_CLASS = "concord.client.Client";
@@ -29,6 +32,13 @@ final class OnClientProperties implements Condition {
     }
 
     static boolean areSet(Environment environment) {
+        // AOT processing chooses the beans once, for every later start.
+        boolean isChosenByBuild =
+                AotDetector.useGeneratedArtifacts()
+                        || Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
+        if (!isChosenByBuild && InMemory.overridesClient(environment)) {
+            return false;
+        }
         boolean areSet =
                 Stream.concat(
                                 PropertyNames.withoutVariables(environment),

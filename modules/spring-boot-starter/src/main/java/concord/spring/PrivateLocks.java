@@ -45,7 +45,7 @@ final class PrivateLocks implements BeanPostProcessor, PriorityOrdered {
         if (bean instanceof Concord member
                 && ClusterSettings.isStandalone(member.settings())
                 && !MemberProperties.isOn(environment, "single-instance")
-                && !MemberProperties.isThrowaway(environment)) {
+                && !MemberProperties.isThrowaway(environment, member.settings())) {
             LockRefusal.set(member.store(), Refused::new);
         }
         return bean;

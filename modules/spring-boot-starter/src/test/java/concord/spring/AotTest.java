@@ -93,6 +93,7 @@ class AotTest {
                 List.of(
                         property,
                         "spring.main.web-application-type=none",
+                        "concord.single-instance=true",
                         "spring.cloud.refresh.enabled=false"));
         String shop = AotShop.class.getName();
         run(

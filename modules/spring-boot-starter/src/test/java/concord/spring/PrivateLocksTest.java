@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,7 +32,9 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /// An application whose instances would all lead, or whose election another one would share.
@@ -128,6 +131,32 @@ class PrivateLocksTest {
                         cluster())) {
             var context = applications.start(properties, Works.class, Locks.class, Jobs.class);
             Await.until("the leader", context.getBean(Leader.class)::isLeader);
+        }
+    }
+
+    /// Starts with arguments, and with one property of a lower precedence.
+    private ApplicationContext startAbove(String property, String arguments) {
+        int equals = property.indexOf('=');
+        var file =
+                new MapPropertySource(
+                        "file",
+                        Map.of(property.substring(0, equals), property.substring(equals + 1)));
+        return applications.start(
+                arguments, context -> context.getEnvironment().getPropertySources().addLast(file));
+    }
+
+    @Test
+    void productionOverridesALineForDevelopmentAndAnArgumentOverridesProduction() {
+        String inMemory = "concord.in-memory=true";
+        String client = Applications.client(applications.server());
+        startAbove(inMemory, cluster());
+        assertTrue(Files.isDirectory(directory.resolve("member")));
+        assertFalse(startAbove(inMemory, client).getBeansOfType(Client.class).isEmpty());
+
+        for (String production : List.of(client, "concord.cluster.members=n1@127.0.0.1:1")) {
+            var laptop = startAbove(production, inMemory);
+            assertTrue(laptop.getBeansOfType(Client.class).isEmpty());
+            Await.until("the leader", laptop.getBean(Leader.class)::isLeader);
         }
     }
 
