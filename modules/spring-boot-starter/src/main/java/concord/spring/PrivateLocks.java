@@ -51,7 +51,7 @@ final class PrivateLocks implements BeanPostProcessor, PriorityOrdered {
         return bean;
     }
 
-    private static final class Refused extends IllegalStateException {
+    static final class Refused extends IllegalStateException {
 
         private static final long serialVersionUID = 1;
 

@@ -255,7 +255,11 @@ final class StoreCache extends AbstractValueAdaptingCache {
     /// Returns the write's result. On an event loop that is false, which Spring reads as unknown.
     private boolean write(String key, BooleanSupplier write) {
         if (DeferredWrites.isEventLoop()) {
-            deferred.add(key, write::getAsBoolean);
+            deferred.add(
+                    key,
+                    () -> {
+                        var unused = write.getAsBoolean();
+                    });
             return false;
         }
         deferred.await(key);
