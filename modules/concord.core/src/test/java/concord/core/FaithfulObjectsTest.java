@@ -373,6 +373,7 @@ class FaithfulObjectsTest {
                     1, new Price(1), 'c', Double.NaN, new byte[] {1}, Value.of(1), Key.of("k")
                 },
                 List.of(new Price(1), new Cart(List.of("tea"))),
+                List.of(List.of(new Price(1))),
                 Optional.of(new Price(1)),
                 Map.entry("a", new Price(1)),
                 OptionalInt.of(1),

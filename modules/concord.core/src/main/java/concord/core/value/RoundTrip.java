@@ -8,9 +8,11 @@ import concord.core.Value;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Type;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,35 +55,35 @@ public final class RoundTrip {
         }
     }
 
-    /// Whether an object is its own JSON, or raw bytes.
+    /// Whether an object is its own JSON, raw bytes, or a time, whose text has all of it.
     private static boolean isVerbatim(Object object) {
         return object instanceof String
                 || object instanceof Value
                 || object instanceof byte[]
                 || object instanceof Boolean
+                || object.getClass() == Date.class
+                || (object instanceof Temporal
+                        && object.getClass().getPackageName().equals("java.time"))
                 || (object instanceof Number && StoredField.isJdk(object.getClass()))
                 || object instanceof JsonNode;
     }
 
     /// Checks an object that has no declared type.
     private @Nullable Difference asItself(Object object, byte[] json) {
-        if (object instanceof Collection<?> all
-                && commonClass(all) instanceof Class<?> common
-                && as(common.arrayType(), all.toArray(), json) == null
-                && StoredField.isJdk(all.getClass())) {
-            return null;
-        }
-        if (isVerbatim(object)
-                || object instanceof Map.Entry // not readable without its types
-                || (!isContainer(object) && !isExact(object.getClass()))) {
+        // An entry cannot be read without the types of its key and value.
+        if (isVerbatim(object) || object instanceof Map.Entry || !isExact(object.getClass())) {
             return null;
         }
         if (isContainer(object) && StoredField.isJdk(object.getClass())) {
-            return as(Object.class, object, json);
+            boolean isReadAsArray =
+                    object instanceof Collection<?> all
+                            && commonClass(all) instanceof Class<?> common
+                            && as(common.arrayType(), all.toArray(), json) == null;
+            return isReadAsArray ? null : as(Object.class, object, json);
         }
         try {
             return compare(object, codec.read(json, object.getClass()));
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | RuntimeException e) {
             return supertypes(object).anyMatch(it -> as(it, object, json) == null)
                     ? null
                     : unreadable(e);
@@ -96,7 +98,9 @@ public final class RoundTrip {
     private static @Nullable Class<?> commonClass(Collection<?> all) {
         Class<?> common = null;
         for (Object element : all) {
-            if (element == null || (common != null && common != element.getClass())) {
+            if (element == null
+                    || isContainer(element)
+                    || (common != null && common != element.getClass())) {
                 return null;
             }
             common = element.getClass();
@@ -119,7 +123,7 @@ public final class RoundTrip {
     private @Nullable Difference as(Type type, Object object, byte[] json) {
         try {
             return compare(object, codec.read(json, type));
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | RuntimeException e) {
 
             return unreadable(e);
         }

@@ -48,7 +48,7 @@ public final class StoredValue implements Value {
     /// Implements [Value#of].
     public static StoredValue converted(Object object) {
         StoredValue value = serialized(object);
-        if (!(object == value || object instanceof String)) {
+        if (!(object instanceof Value || object instanceof String)) { // these need no Jackson
             RoundTrip.require(Binding.CODEC, object, value, Object.class);
         }
         return value;
