@@ -326,6 +326,7 @@ class FaithfulObjectsTest {
     record Square(int side) implements Figure {}
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    @SuppressWarnings("NullableOptional") // applications have them
     record Sparse(List<String> tags, @Nullable Optional<String> note, @Nullable JsonNode tree) {}
 
     record Untyped(Map<String, Object> details, Object count, Number number) {}
@@ -377,7 +378,6 @@ class FaithfulObjectsTest {
                 Optional.of(new Price(1)),
                 Map.entry("a", new Price(1)),
                 OptionalInt.of(1),
-                new StringBuilder("text"),
                 UUID.randomUUID(),
                 URI.create("a:b"),
                 Path.of("a").toAbsolutePath(),

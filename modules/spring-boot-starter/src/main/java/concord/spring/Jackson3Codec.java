@@ -8,7 +8,6 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.time.temporal.Temporal;
-import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Date;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +44,9 @@ public final class Jackson3Codec implements ObjectCodec {
                     mapper.writeValueAsString(
                             type instanceof Class ? object : new Declared(object, type));
             ByteBuffer utf8 = UTF_8.newEncoder().encode(CharBuffer.wrap(json));
-            return Arrays.copyOf(utf8.array(), utf8.limit());
+            byte[] bytes = new byte[utf8.remaining()];
+            utf8.get(bytes);
+            return bytes;
         } catch (JacksonException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -1,5 +1,7 @@
 package concord.core.query;
 
+import static java.util.Objects.requireNonNull;
+
 import concord.core.Comparison;
 import concord.core.ConcordException;
 import concord.core.Predicate;
@@ -62,21 +64,22 @@ public final class PredicateJson {
         if (!(json instanceof Map<?, ?> tree)) {
             throw refused(path, "it must be an object");
         }
-        if (tree.get("and") instanceof Object inner) {
+        if (tree.containsKey("and")) {
             only(tree, path, Set.of("and"));
-            return new Predicate.And(list(inner, path + ".and"));
+            return new Predicate.And(list(requireNonNull(tree.get("and")), path + ".and"));
         }
-        if (tree.get("or") instanceof Object inner) {
+        if (tree.containsKey("or")) {
             only(tree, path, Set.of("or"));
-            return new Predicate.Or(list(inner, path + ".or"));
+            return new Predicate.Or(list(requireNonNull(tree.get("or")), path + ".or"));
         }
-        if (tree.get("not") instanceof Object inner) {
+        if (tree.containsKey("not")) {
             only(tree, path, Set.of("not"));
-            return new Predicate.Not(read(inner, path + ".not"));
+            return new Predicate.Not(read(requireNonNull(tree.get("not")), path + ".not"));
         }
-        if (tree.get("include_raw") instanceof Object inner) {
+        if (tree.containsKey("include_raw")) {
             only(tree, path, Set.of("include_raw"));
-            return new Predicate.IncludingRaw(read(inner, path + ".include_raw"));
+            return new Predicate.IncludingRaw(
+                    read(requireNonNull(tree.get("include_raw")), path + ".include_raw"));
         }
         return readField(tree, path);
     }

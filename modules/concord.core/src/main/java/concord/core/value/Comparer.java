@@ -111,7 +111,8 @@ final class Comparer {
             return null;
         }
         for (StoredField field : StoredField.of(put.getClass())) {
-            if (field(field, put, read) instanceof Difference found) {
+            Difference found = field(field, put, read);
+            if (found != null) {
                 return found.below("." + field.name());
             }
         }
@@ -195,7 +196,8 @@ final class Comparer {
         Iterator<?> copies = read.iterator();
         int index = 0;
         for (Object element : put) {
-            if (compare(element, copies.next()) instanceof Difference found) {
+            Difference found = compare(element, copies.next());
+            if (found != null) {
                 return found.below("[" + index + "]");
             }
             index++;

@@ -42,7 +42,7 @@ final class Likeness {
     @SuppressWarnings("JavaUtilDate") // applications store them
     static boolean holds(Object put, Object read) {
         if (put instanceof Date one && read instanceof Date other) {
-            return put.getClass() == Date.class && read.getClass() == Date.class
+            return (put.getClass() == Date.class && read.getClass() == Date.class)
                     ? one.getTime() == other.getTime()
                     : SqlTimes.areSame(one, other);
         }

@@ -75,10 +75,7 @@ public final class RoundTrip {
             return null;
         }
         if (isContainer(object) && StoredField.isJdk(object.getClass())) {
-            boolean isReadAsArray =
-                    object instanceof Collection<?> all
-                            && commonClass(all) instanceof Class<?> common
-                            && as(common.arrayType(), all.toArray(), json) == null;
+            boolean isReadAsArray = object instanceof Collection<?> all && isReadAsArray(all, json);
             return isReadAsArray ? null : as(Object.class, object, json);
         }
         try {
@@ -95,17 +92,17 @@ public final class RoundTrip {
     }
 
     /// Reading all elements at once takes half the time of reading each on its own.
-    private static @Nullable Class<?> commonClass(Collection<?> all) {
+    private boolean isReadAsArray(Collection<?> all, byte[] json) {
         Class<?> common = null;
         for (Object element : all) {
             if (element == null
                     || isContainer(element)
                     || (common != null && common != element.getClass())) {
-                return null;
+                return false;
             }
             common = element.getClass();
         }
-        return common;
+        return common != null && as(common.arrayType(), all.toArray(), json) == null;
     }
 
     /// An object of a hidden or generated class is read as a type that it implements.

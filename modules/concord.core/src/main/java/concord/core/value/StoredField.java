@@ -65,7 +65,7 @@ record StoredField(
     /// Whether a class is part of the JDK, whose fields cannot be read.
     static boolean isJdk(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
-        return loader == null || loader == ClassLoader.getPlatformClassLoader();
+        return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
     }
 
     private static List<StoredField> find(SerializationConfig config, Class<?> type) {
@@ -123,7 +123,8 @@ record StoredField(
             }
             names.add(plain(member.getName()));
             names.add(plain(bare(member)));
-            if (member.getAnnotation(JsonProperty.class) instanceof JsonProperty renamed) {
+            JsonProperty renamed = member.getAnnotation(JsonProperty.class);
+            if (renamed != null) {
                 names.add(plain(renamed.value()));
             }
         }

@@ -100,11 +100,12 @@ final class UnknownFields {
             Object fresh = next.get(name);
             if (part != null && fresh != null) {
                 merged.put(name, merge(value, part, fresh, inner));
-            } else if (part == null
-                    && fresh == null
-                    && carry.apply(inner, value) instanceof Object kept) {
-                merged.put(name, kept);
-                carried.add(inner);
+            } else if (part == null && fresh == null) {
+                Object kept = carry.apply(inner, value);
+                if (kept != null) {
+                    merged.put(name, kept);
+                    carried.add(inner);
+                }
             }
         });
         return merged;
@@ -165,20 +166,19 @@ final class UnknownFields {
     }
 
     /// Whether the fields that both have are equal.
-    private static boolean agree(Object stored, Object known) {
-        return switch (known) {
-            case Map<?, ?> part when stored instanceof Map<?, ?> all ->
-                    part.entrySet().stream()
-                            .allMatch(it ->
-                                    !(all.get(it.getKey()) instanceof Object field)
-                                            || agree(field, it.getValue()));
-            case List<?> part when stored instanceof List<?> all ->
-                    all.size() == part.size()
-                            && IntStream.range(0, all.size())
-                                    .allMatch(i -> agree(all.get(i), part.get(i)));
-            case BigDecimal number when stored instanceof BigDecimal other ->
-                    number.compareTo(other) == 0;
-            default -> known.equals(stored);
-        };
+    private static boolean agree(@Nullable Object stored, Object known) {
+        return stored == null
+                || switch (known) {
+                    case Map<?, ?> part when stored instanceof Map<?, ?> all ->
+                            part.entrySet().stream()
+                                    .allMatch(it -> agree(all.get(it.getKey()), it.getValue()));
+                    case List<?> part when stored instanceof List<?> all ->
+                            all.size() == part.size()
+                                    && IntStream.range(0, all.size())
+                                            .allMatch(i -> agree(all.get(i), part.get(i)));
+                    case BigDecimal number when stored instanceof BigDecimal other ->
+                            number.compareTo(other) == 0;
+                    default -> known.equals(stored);
+                };
     }
 }
