@@ -1,5 +1,11 @@
 package concord.system.compatibility;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import org.junit.jupiter.api.function.Executable;
+import concord.core.Query;
+import concord.core.Predicate;
+import concord.core.Comparison;
+import concord.core.Condition;
 import static concord.system.compatibility.MixedCluster.FOUNDERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -56,6 +62,16 @@ class ClientUpgradeIT {
 
     private static final Duration TTL = Duration.ofMinutes(10);
 
+    /// As text, it comes before the limit of [#DUE].
+    private static final Value LATER = Value.of("2031-06-01T10:00:00.250Z");
+
+    private static final Query DUE =
+            Query.withPrefix("due/")
+                    .where(Predicate.field("", Comparison.LESS, Value.of("2031-06-01T10:00:00Z")));
+
+    private static final Txn HALF =
+            Txn.of(Put.of("charged", LATER), Put.of("due/later", LATER).when(Condition.ABSENT));
+
     @TempDir Path directory;
 
     /// Far above the ids that the cluster chooses.
@@ -79,6 +95,7 @@ class ClientUpgradeIT {
                     cluster.transfer(leader);
                     use(client, sequence, "under-" + leader);
                     assertKeysWork(cluster, "under-" + leader);
+                    assertNewRulesWait(cluster);
                     sequence.pauseFor(() -> assertStatesAreEqual(cluster));
                 }
                 Txn early = nested("early");
@@ -87,6 +104,7 @@ class ClientUpgradeIT {
                 cluster.restart("n3", Image.CONCORD);
                 use(client, sequence, "new");
                 assertKeysWork(cluster, "new");
+                assertNewRulesHold(client.store(), held.token());
                 assertEquals(first, client.store().txn(early));
                 assertTrue(held.isHeld());
                 held.close();
@@ -96,14 +114,22 @@ class ClientUpgradeIT {
                 useCommandLine(old, cluster, client);
             }
 
-            // The formats are the same, so the last release still reads the data.
-            cluster.restart("n3", old);
+            assertStatesAreEqual(cluster);
+
+            assertEquals(0, cluster.stop("n3"));
+            cluster.launch("n3", old);
+            assertFalse(cluster.becomesReady("n3"), "the last release reads a newer format");
+            cluster.start("n3", Image.CONCORD);
             assertStatesAreEqual(cluster);
         }
     }
 
     private static Client connect(MixedCluster cluster, List<String> ids) {
-        return Client.builder(endpoints(cluster, ids)).timeout(Image.PATIENCE).connect();
+        return connect(cluster, ids, Image.PATIENCE);
+    }
+
+    private static Client connect(MixedCluster cluster, List<String> ids, Duration timeout) {
+        return Client.builder(endpoints(cluster, ids)).timeout(timeout).connect();
     }
 
     private static String endpoints(MixedCluster cluster, List<String> ids) {
@@ -155,6 +181,34 @@ class ClientUpgradeIT {
         }
     }
 
+    /// An upgraded member refuses what `n3` would decide differently, and applies what `n3` accepts
+    /// by the rules of that release.
+    private static void assertNewRulesWait(MixedCluster cluster) {
+        try (Client upgraded = connect(cluster, List.of("n1"), Duration.ofSeconds(1));
+                Client old = connect(cluster, List.of("n3"))) {
+            old.store().put("due/later", LATER);
+            for (Executable refused :
+                    List.<Executable>of(
+                            () -> upgraded.store().deleteWhere(DUE),
+                            () -> assertTrue(upgraded.store().txn(HALF).succeeded()))) {
+                var refusal = assertThrows(ConcordException.class, refused);
+                assertTrue(refusal.isTransient(), refusal::toString);
+            }
+            assertEquals(Optional.empty(), old.store().get("charged"));
+            assertEquals(1, old.store().deleteWhere(DUE));
+        }
+    }
+
+    private static void assertNewRulesHold(Store store, long earlierToken) {
+        store.put("due/later", LATER);
+        assertEquals(0, store.deleteWhere(DUE));
+        assertThrows(ConcordException.ConditionFailed.class, () -> assertTrue(store.txn(HALF).succeeded()));
+        assertEquals(Optional.empty(), store.get("charged"));
+        try (Lock.Held held = new Lock(store, "job", TTL).acquire(Duration.ZERO).orElseThrow()) {
+            assertTrue(held.token() > earlierToken + 1_000_000_000_000L);
+        }
+    }
+
     private static Txn nested(String name) {
         return Txn.of(Txn.of(Put.of(name, LARGE))).once(name);
     }
@@ -196,6 +250,11 @@ class ClientUpgradeIT {
                         "role put reader --grant read:greeting")) {
             List<String> words = List.of(command.split(" "));
             ServerProcess.run(build, directory, environment, words).succeed();
+        }
+        // That client sends a conditional put as a transaction, and expects its outcome.
+        List<String> taken = List.of("put", "greeting", "again", "--if-absent");
+        try (var put = ServerProcess.run(build, directory, environment, taken)) {
+            assertFalse(put.end().err().contains("transaction"), put.end()::toString);
         }
         assertEquals(2, client.store().get("greeting").orElseThrow().version());
         assertTrue(client.roles().get("reader").isPresent());
