@@ -223,6 +223,7 @@ class MessagesTest {
     @Test
     void queriesAndChanges() {
         for (int i = 0; i < ROUNDS; i++) {
+            Optional<Key> after = perhaps(() -> Key.of("a1"));
             Query query =
                     new Query(
                             perhaps(() -> "p"),
@@ -233,9 +234,9 @@ class MessagesTest {
                             perhaps(() -> Key.of("b")),
                             Optional.empty(),
                             random.nextBoolean(),
-                            random.nextInt(3),
+                            after.isPresent() ? 0 : random.nextInt(3),
                             number(),
-                            perhaps(() -> Key.of("a1")),
+                            after,
                             random.nextBoolean(),
                             revision());
             assertEquals(query, Ranges.query(Ranges.message(query).build()));

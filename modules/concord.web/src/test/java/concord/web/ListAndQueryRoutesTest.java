@@ -208,7 +208,7 @@ class ListAndQueryRoutesTest {
         Expect.refused(
                 400,
                 "INVALID_REQUEST",
-                "every key",
+                "the filter 'prefix'",
                 server.post("/query/delete", "{\"prefix\":\"\"}"));
         Expect.ok("{\"deleted\":2}", server.post("/query/delete", admins + "}"));
         Expect.ok("{\"count\":1}", server.get("/kv?count_only=true"));

@@ -81,7 +81,7 @@ final class WarmUp {
 
     /// Calls a scratch copy of each server that these settings turn on.
     ///
-    /// @return the revision that the scratch store has reached
+    /// @return the number of revisions that the scratch store has made
     static long callScratch(Settings real, List<EndpointProvider> endpoints, int calls)
             throws IOException {
         Map<String, String> linked = new HashMap<>(SCRATCH);
@@ -100,7 +100,7 @@ final class WarmUp {
                     }
                 }
             }
-            return scratch.status().revision();
+            return scratch.spi().vitals().historyRevisions();
         }
     }
 

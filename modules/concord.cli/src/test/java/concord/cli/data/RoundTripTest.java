@@ -66,6 +66,7 @@ class RoundTripTest {
     }
 
     private Query query() {
+        Optional<Key> after = perhaps(() -> Key.of(text()));
         return new Query(
                 perhaps(this::text),
                 perhaps(this::text),
@@ -75,9 +76,9 @@ class RoundTripTest {
                 perhaps(() -> Key.of(text())),
                 perhaps(() -> predicate(3)),
                 random.nextBoolean(),
-                random.nextInt(3),
+                after.isPresent() ? 0 : random.nextInt(3),
                 random.nextBoolean() ? OptionalInt.of(random.nextInt(1, 100)) : OptionalInt.empty(),
-                perhaps(() -> Key.of(text())),
+                after,
                 random.nextBoolean(),
                 random.nextBoolean() ? OptionalLong.of(number()) : OptionalLong.empty());
     }

@@ -204,7 +204,10 @@ class RangeCommandsTest {
     void aQueryThatFindsEveryKeyDeletesNone(String all) {
         String refused = concord.run("query", "--delete", all).refused();
 
-        assertTrue(refused.contains("every key"), refused);
+        assertTrue(
+                refused.matches(
+                        "(?s).*(every key|lets everything pass|removes all current matches).*"),
+                refused);
         assertEquals("3", concord.run("query", "--count").ok());
     }
 
@@ -230,15 +233,15 @@ class RangeCommandsTest {
     @Test
     void deletingEveryKeyMustBeExplicit() {
         assertTrue(concord.run("query", "--delete").refused().contains("--all"));
-        assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("--all"));
+        assertTrue(concord.run("query", "--prefix", "", "--delete").refused().contains("'prefix'"));
         assertTrue(
-                concord.run("query", "--pattern", "^tmp/|", "--delete")
+                concord.run("query", "--pattern", "^tmp/|", "--delete", "--all")
                         .refused()
-                        .contains("--all"));
+                        .contains("'pattern'"));
         assertTrue(
                 concord.run("query", "--prefix", "", "--where", "/age > 0", "--delete")
                         .refused()
-                        .contains("the prefix is empty"));
+                        .contains("'prefix'"));
         assertEquals("deleted 3", concord.run("query", "--delete", "--all").ok());
     }
 

@@ -15,10 +15,11 @@ import org.junit.jupiter.api.Test;
 /// The calls of the warm-up, whose answers it does not read.
 class WarmUpTest {
 
-    /// Every fourth put has a lease, whose revocation takes a revision too.
+    /// Every fourth put has a lease, whose revocation takes a revision too, and so does the gap
+    /// before the first lock.
     @Test
     void everyWriteReachesTheScratchStore() throws IOException {
-        assertEquals(25, WarmUp.callScratch(Settings.defaults(), EndpointProvider.linked(), 20));
+        assertEquals(26, WarmUp.callScratch(Settings.defaults(), EndpointProvider.linked(), 20));
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.function.Executable;
 
 /// Applies entries to a machine and to the [Model], and requires the same of both.
@@ -154,7 +155,9 @@ final class ModelCheck {
 
         List<Key> changed = new ArrayList<>();
         assertTrue(machine.changedKeys(revision, changed::add));
-        Watch anyType = watch.only(Change.Type.PUT, Change.Type.values());
+        Watch anyType =
+                new Watch(
+                        watch.range(), Set.of(Change.Type.values()), watch.pattern(), watch.from());
         assertEquals(
                 revisions.between(revision, revision, anyType).stream()
                         .flatMap(it -> it.changes().stream())

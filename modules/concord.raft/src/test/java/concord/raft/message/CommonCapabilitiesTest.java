@@ -164,7 +164,7 @@ class CommonCapabilitiesTest {
                             links.ask(address, PeerCall.HELLO, new byte[0], Duration.ofSeconds(5))
                                     .join());
             assertEquals(
-                    new Capabilities(8, 3 << 20, Settings.STORE_MAX_BYTES.defaultValue()),
+                    new Capabilities(9, 3 << 20, Settings.STORE_MAX_BYTES.defaultValue()),
                     told.capabilities());
         }
     }

@@ -231,7 +231,7 @@ class KvCallsTest {
                                         .setCondition(Condition.newBuilder().setPresent(false)))
                         .addSuccess(Operation.newBuilder().setPut(put("k", "1")))
                         .addSuccess(Operation.newBuilder().setGet(get("k")))
-                        .addSuccess(Operation.newBuilder().setTouch(touch("none", 10)))
+                        .addSuccess(Operation.newBuilder().setTouch(touch("k", 10)))
                         .addSuccess(Operation.newBuilder().setDelete(delete("none")))
                         .addSuccess(
                                 Operation.newBuilder()
@@ -244,7 +244,7 @@ class KvCallsTest {
         assertEquals(1, first.getRevision());
         assertEquals(Outcome.OUTCOME_DONE, first.getResults(0).getPut().getOutcome());
         assertEquals("k=1", CallServer.text(first.getResults(1).getGet().getEntry()));
-        assertEquals(Outcome.OUTCOME_NOT_FOUND, first.getResults(2).getTouch().getOutcome());
+        assertEquals(Outcome.OUTCOME_DONE, first.getResults(2).getTouch().getOutcome());
         assertEquals(Outcome.OUTCOME_NOT_FOUND, first.getResults(3).getDelete().getOutcome());
         assertFalse(first.getResults(4).getRange().getEntries(0).hasValue());
         assertEquals(first, kv.txn(txn));

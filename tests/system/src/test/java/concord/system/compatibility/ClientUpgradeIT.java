@@ -1,21 +1,20 @@
 package concord.system.compatibility;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import org.junit.jupiter.api.function.Executable;
-import concord.core.Query;
-import concord.core.Predicate;
-import concord.core.Comparison;
-import concord.core.Condition;
 import static concord.system.compatibility.MixedCluster.FOUNDERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.client.Client;
 import concord.core.Amend;
+import concord.core.Comparison;
 import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Key;
+import concord.core.Predicate;
 import concord.core.Put;
+import concord.core.Query;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.TxnResult;
@@ -40,6 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One Java client of this build stays connected while its servers are upgraded from the last
@@ -202,7 +202,9 @@ class ClientUpgradeIT {
     private static void assertNewRulesHold(Store store, long earlierToken) {
         store.put("due/later", LATER);
         assertEquals(0, store.deleteWhere(DUE));
-        assertThrows(ConcordException.ConditionFailed.class, () -> assertTrue(store.txn(HALF).succeeded()));
+        assertThrows(
+                ConcordException.ConditionFailed.class,
+                () -> assertTrue(store.txn(HALF).succeeded()));
         assertEquals(Optional.empty(), store.get("charged"));
         try (Lock.Held held = new Lock(store, "job", TTL).acquire(Duration.ZERO).orElseThrow()) {
             assertTrue(held.token() > earlierToken + 1_000_000_000_000L);
