@@ -1,5 +1,7 @@
 package concord.web;
 
+import java.util.Deque;
+import java.util.ArrayDeque;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Range;
@@ -18,18 +20,23 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Streams a page of entries to a client without holding it in memory.
+/// Streams a page of entries to a client without holding more than a default page in memory.
 final class EntryPage implements Iterator<Entry> {
 
     private final Iterator<Entry> entries;
+
+    /// Read before the response begins, so that a refusal of the query gets its status and message.
+    private final Deque<Entry> first = new ArrayDeque<>();
+
     private long left;
     private @Nullable Entry last;
 
     private EntryPage(Iterator<Entry> entries, long limit) {
         this.entries = entries;
         this.left = limit;
-        // Fail now, while an error response can still be sent.
-        var unused = this.entries.hasNext();
+        while (entries.hasNext() && first.size() < Math.min(limit, Range.PAGE_ENTRIES)) {
+            first.add(entries.next());
+        }
     }
 
     /// Responds with `{"entries":[…],"next_cursor":…}` for a range.
@@ -96,7 +103,7 @@ final class EntryPage implements Iterator<Entry> {
 
     @Override
     public boolean hasNext() {
-        return left > 0 && entries.hasNext();
+        return left > 0 && (!first.isEmpty() || entries.hasNext());
     }
 
     @Override
@@ -105,7 +112,7 @@ final class EntryPage implements Iterator<Entry> {
             throw new NoSuchElementException();
         }
         left--;
-        Entry entry = entries.next();
+        Entry entry = first.isEmpty() ? entries.next() : first.remove();
         last = entry;
         return entry;
     }
