@@ -54,7 +54,8 @@ public final class SimulatedProcess {
 
     /// Pauses it, and stops its monotonic clock meanwhile.
     public void suspendUntil(long nanos) {
-        suspendedNanos += Math.max(0, nanos - Math.max(pausedUntil, Scheduler.get().now()));
+        suspendedNanos +=
+                Math.max(0, clock(nanos) - clock(Math.max(pausedUntil, Scheduler.get().now())));
         pauseUntil(nanos);
     }
 
