@@ -32,9 +32,8 @@ import java.util.stream.Stream;
 ///   by default. Use [#async()] for pipelining.
 /// - A write that returns is durable: a majority of the voters has fsynced it. The exception is
 ///   [Concord#inMemory()], which has no disk.
-/// - **A read can be stale** at the default level, `LEADER`, because a leader that has just been
-///   cut off answers until it notices. [Consistency#STRONG] excludes that. A [Condition] is always
-///   checked atomically with its write.
+/// - A read sees every write that has returned, unless you choose a weaker [Consistency]. A
+///   [Condition] is always checked atomically with its write.
 /// - Any call can throw a [ConcordException], such as `Unavailable` without a majority, or
 ///   `Timeout`. **A failed write may still take effect;** [ConcordException#outcome] says whether
 ///   it can. Arguments are validated before anything is replicated.

@@ -1,7 +1,5 @@
 package concord.web;
 
-import java.util.Deque;
-import java.util.ArrayDeque;
 import concord.core.Entry;
 import concord.core.Key;
 import concord.core.Range;
@@ -13,6 +11,8 @@ import concord.web.http.Answer;
 import concord.web.http.Exchange;
 import concord.web.http.ExpiringStream;
 import concord.web.http.Pages;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;

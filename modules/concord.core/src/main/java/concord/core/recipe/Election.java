@@ -71,8 +71,8 @@ public final class Election {
         return new Candidacy(this, candidate, ttl, onWon, onLost);
     }
 
-    /// Returns the identity of the current leader, if any. This read can be stale, so use
-    /// [Candidacy#isLeader] to decide whether you may work.
+    /// Returns the identity of the current leader, if any. It can change right after the call, so
+    /// use [Candidacy#isLeader] to decide whether you may work.
     public Optional<String> leader() {
         return QueueEntry.first(store, queue.prefix());
     }

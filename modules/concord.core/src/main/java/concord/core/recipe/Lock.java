@@ -84,7 +84,7 @@ public final class Lock implements ReleasedLock {
     /// Returns the identity of the holder, or empty if the lock is free. A holder without an
     /// identity is reported as the empty string.
     ///
-    /// This read can be stale, so do not use it to decide whether you may work.
+    /// It can change right after the call, so do not use it to decide whether you may work.
     public Optional<String> holder() {
         return QueueEntry.first(store, queue.prefix());
     }
