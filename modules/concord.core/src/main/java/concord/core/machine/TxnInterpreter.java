@@ -18,6 +18,7 @@ import concord.core.Result;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.command.Reply;
+import concord.core.command.Steps;
 import concord.core.query.CostBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +103,7 @@ final class TxnInterpreter {
                                 : "the condition of the write of '"
                                         + write.key()
                                         + "' does not hold")
-                        + ", so the transaction has written nothing. To choose a branch, use a"
-                        + " compare; for writes that may fail one by one, use a bulk");
+                        + Steps.UNDONE);
     }
 
     private Reply rolledBack(Reply failure) {

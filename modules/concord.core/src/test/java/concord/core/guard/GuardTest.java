@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Changes;
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Consistency;
 import concord.core.Entry;
 import concord.core.Get;
@@ -240,6 +241,17 @@ class GuardTest {
                 assertThrows(
                         CompletionException.class, () -> store.async().txn(Txn.of(put)).join());
         assertFalse(String.valueOf(async.getCause()).contains("b/secret"));
+    }
+
+    @Test
+    void aCallerWithFewKeysLearnsWhichConditionUndidItsTransaction() {
+        Store store = concord.as(token(onA(Permission.READ, Permission.WRITE)).secret()).store();
+        Txn txn = Txn.of(Put.of("a/absent", Value.of(1)).when(Condition.PRESENT));
+        String said =
+                String.valueOf(
+                        assertThrows(ConcordException.ConditionFailed.class, () -> store.txn(txn))
+                                .getMessage());
+        assertTrue(said.startsWith("the condition of the write of 'a/absent'"), said);
     }
 
     @Test
