@@ -192,8 +192,8 @@ public abstract sealed class ConcordException extends RuntimeException {
             this("revision " + asked + " is compacted; the oldest available is " + oldest, oldest);
         }
 
-        /// Creates the exception for a revision that is ahead of the store, which means that the
-        /// state it came from was lost.
+        /// Creates the exception for a revision that is ahead of the store, or that the store has
+        /// skipped, which means that the state it came from was lost.
         ///
         /// @param asked the requested revision
         /// @param next the store's next revision
@@ -201,7 +201,8 @@ public abstract sealed class ConcordException extends RuntimeException {
             return new Compacted(
                     "revision "
                             + asked
-                            + " is ahead of this store, whose next revision is "
+                            + (asked > next ? " is ahead of" : " was skipped by")
+                            + " this store, whose next revision is "
                             + next
                             + ": the state it came from has been lost or replaced. Read the current"
                             + " state and resume from "

@@ -18,6 +18,7 @@ import concord.core.Watcher;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.command.Steps;
+import concord.core.machine.Gap;
 import concord.core.machine.ResponseBudget;
 import concord.core.machine.StoreMachine;
 import concord.core.machine.View;
@@ -205,14 +206,20 @@ final class LocalKeys {
 
     /// A resuming watch starts at the next revision at most. A later one comes from another
     /// history: the cluster was recovered from one member, or created again. Waiting for that
-    /// revision would skip the changes before it.
+    /// revision would skip the changes before it. The same holds after a revision in the [Gap].
     private void requireNear(long from, Context context) {
-        if (context.consistency() != Consistency.EVENTUAL && from > nextRevision()) {
+        if (context.consistency() != Consistency.EVENTUAL && isOfAnotherHistory(from)) {
             calls.awaitBarrier(context.reading(Consistency.STRONG));
-            if (from > nextRevision()) {
+            if (isOfAnotherHistory(from)) {
                 throw ConcordException.Compacted.ahead(from, nextRevision());
             }
         }
+    }
+
+    private boolean isOfAnotherHistory(long from) {
+        long next = nextRevision(); // read first, since the gap is set before it is passed
+        Gap gap = machine.gap();
+        return from > next || (gap.contains(from - 1) && gap.contains(from));
     }
 
     private long nextRevision() {

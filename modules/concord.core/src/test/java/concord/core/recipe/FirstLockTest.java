@@ -1,9 +1,11 @@
 package concord.core.recipe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Eventually;
 import concord.core.Key;
 import concord.core.Put;
@@ -69,7 +71,7 @@ class FirstLockTest {
             long after = store.put("k", 2).revision();
 
             try (Watcher resumed = store.watch(Watch.prefix("k").from(before));
-                    Watcher within = store.watch(Watch.prefix("k").from(token / 2))) {
+                    Watcher within = store.watch(Watch.prefix("k").from(before + 1))) {
                 for (Watcher it : List.of(live, resumed)) {
                     assertEquals(before, it.next().revision());
                     assertEquals(after, it.next().revision());
@@ -80,6 +82,20 @@ class FirstLockTest {
             assertEquals(Value.of(1), store.get(Key.of("k"), token / 2).orElseThrow().value());
             assertEquals(5, concord.spi().vitals().historyRevisions());
             assertEquals(before, store.compact(token / 2));
+        }
+    }
+
+    @Test
+    void aWatchOfTheStoreBeforeDoesNotResumeInTheGap() {
+        long passed;
+        try (Concord first = Concord.inMemory()) {
+            first.store().put("k", 1);
+            passed = first.store().put("k", 2).revision();
+        }
+        try (Concord next = Concord.inMemory()) {
+            token(next.store());
+            Watch resumed = Watch.prefix("k").from(passed + 1);
+            assertThrows(ConcordException.Compacted.class, () -> next.store().watch(resumed));
         }
     }
 }
