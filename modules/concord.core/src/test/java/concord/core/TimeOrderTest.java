@@ -66,6 +66,7 @@ class TimeOrderTest {
                 : LocalDateTime.ofInstant(BASE.plus(duration(random)), ZoneOffset.UTC);
     }
 
+    @SuppressWarnings("JavaUtilDate") // applications store them
     private static Sample<Instant> instant(RandomGenerator random) {
         Instant time = BASE.plus(duration(random));
         return switch (random.nextInt(9)) {
@@ -107,10 +108,10 @@ class TimeOrderTest {
     void periodsOfDaysOrOfMonths() {
         assertOrder(
                 it -> plain(Period.ofDays(it.nextInt(-20, 20))),
-                Comparator.comparing(Period::getDays));
+                Comparator.comparingInt(Period::getDays));
         assertOrder(
                 it -> plain(Period.of(it.nextInt(-2, 3), it.nextInt(-14, 15), 0)),
-                Comparator.comparing(Period::toTotalMonths));
+                Comparator.comparingLong(Period::toTotalMonths));
     }
 
     @Test

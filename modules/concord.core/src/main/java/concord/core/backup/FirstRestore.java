@@ -17,13 +17,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Implements `backup.restore-if-empty`: holds up the opening of a member until its store is
 /// written, and meanwhile tries to restore the newest backup.
 ///
 /// All members try, and the log admits one restore at a time. A member goes on with its own only if
-/// the store is still unwritten, so none overwrites another's. Without a backup, the empty store
-/// itself is restored, so that the decision to start empty takes part in the same race.
+/// the store is still unwritten, so it overwrites neither another's nor a write. Without a backup,
+/// the empty store itself is restored, so that the decision to start empty takes part in the same
+/// race.
 public final class FirstRestore {
 
     private final LocalBackups backups;
@@ -150,9 +152,11 @@ public final class FirstRestore {
                         + ", so the store starts empty.");
     }
 
-    private void requireEmpty() {
+    private OptionalLong requireEmpty() {
+        long revision = machine.counts().revision();
         if (!isEmpty()) {
             throw new ConcordException.ConditionFailed("another member was first");
         }
+        return OptionalLong.of(revision);
     }
 }

@@ -33,9 +33,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The backups of the local member.
 public final class LocalBackups implements Backups {
@@ -276,13 +278,13 @@ public final class LocalBackups implements Backups {
 
     private Restored restore(Path file, Backup backup) throws IOException {
         requireRoom(file);
-        return send(file, backup, () -> {});
+        return send(file, backup, OptionalLong::empty);
     }
 
     /// Restores a verified file for which there is room.
     ///
     /// @param check as for [Restoration#run]
-    Restored send(Path file, Backup backup, Runnable check) throws IOException {
+    Restored send(Path file, Backup backup, Supplier<OptionalLong> check) throws IOException {
         requireFormat(file);
         long start = System.nanoTime();
         Reply.Counted done;

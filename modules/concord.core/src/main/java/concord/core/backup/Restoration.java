@@ -8,7 +8,9 @@ import concord.core.value.StoredValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /// Replicates a backup through the log in chunks; a final entry replaces the state. Only one chunk
 /// is in flight at a time, so other writes can interleave.
@@ -39,8 +41,9 @@ final class Restoration {
 
     /// Restores a file that was checked before.
     ///
-    /// @param check runs before each later step, while no other restore can, and aborts by throwing
-    Reply.Counted run(InputStream file, Runnable check) throws IOException {
+    /// @param check runs before each later step, while no other restore can, and aborts by
+    ///   throwing. It may return a revision that the store must still have at the end
+    Reply.Counted run(InputStream file, Supplier<OptionalLong> check) throws IOException {
         Reply begun = calls.write(new RestoreCommand.Begin(id, size), reply -> reply, TIMEOUT);
         if (!(begun instanceof Reply.Done)) {
             throw new ConcordException.Internal(
@@ -48,7 +51,7 @@ final class Restoration {
         }
         try {
             for (long offset = 0; offset < size; ) {
-                check.run();
+                var unused = check.get();
                 byte[] piece = file.readNBytes(PIECE_BYTES);
                 if (piece.length == 0) {
                     throw new ConcordException.InvalidRequest(
@@ -62,9 +65,10 @@ final class Restoration {
                         TIMEOUT);
                 offset += piece.length;
             }
-            check.run();
             return calls.write(
-                    new RestoreCommand.Commit(id), reply -> (Reply.Counted) reply, COMMIT_TIMEOUT);
+                    new RestoreCommand.Commit(id, check.get()),
+                    reply -> (Reply.Counted) reply,
+                    COMMIT_TIMEOUT);
         } catch (IOException | RuntimeException | Error e) {
             abort(e);
             throw e;

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /// | 6 | permits, new histories, bounds on work, predicates and indexes that include raw values |
 /// | 7 | a grant together with a put; a new history starts below 10^14 |
 /// | 8 | client sessions; an idempotency key records refusals, and ignores all compression |
-/// | 9 | whole transactions; times compare as times; the first lock skips revisions |
+/// | 9 | whole transactions; times compare as times; the first lock skips revisions; a restore at a given revision |
 ///
 /// Every command of an older format has the same bytes in the newest. A command of a new format
 /// says so ([Command#format]), and is refused until all members of the cluster read it.
@@ -209,6 +209,7 @@ public final class Codec {
                             case RestoreCodec.BEGIN,
                                     RestoreCodec.APPEND,
                                     RestoreCodec.COMMIT,
+                                    RestoreCodec.COMMIT_AT,
                                     RestoreCodec.ABORT ->
                                     RestoreCodec.read(tag, source);
                             default -> new Command.Write(Operations.readMutation(tag, source));

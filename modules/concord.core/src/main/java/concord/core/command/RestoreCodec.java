@@ -3,6 +3,7 @@ package concord.core.command;
 import concord.core.ConcordException;
 import concord.core.Value;
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 
 /// The steps of a restore to bytes and back.
 final class RestoreCodec {
@@ -11,6 +12,7 @@ final class RestoreCodec {
     static final byte APPEND = 17;
     static final byte COMMIT = 18;
     static final byte ABORT = 19;
+    static final byte COMMIT_AT = 29;
 
     private RestoreCodec() {}
 
@@ -27,9 +29,10 @@ final class RestoreCodec {
                 sink.putLong(offset);
                 Bytes.write(sink, piece);
             }
-            case RestoreCommand.Commit(long id) -> {
-                sink.putByte(COMMIT);
+            case RestoreCommand.Commit(long id, OptionalLong onlyAt) -> {
+                sink.putByte(onlyAt.isPresent() ? COMMIT_AT : COMMIT);
                 sink.putLong(id);
+                onlyAt.ifPresent(sink::putLong);
             }
             case RestoreCommand.Abort(long id) -> {
                 sink.putByte(ABORT);
@@ -45,6 +48,8 @@ final class RestoreCodec {
                     new RestoreCommand.Append(
                             source.getLong(), source.getLong(), readPiece(source));
             case COMMIT -> new RestoreCommand.Commit(source.getLong());
+            case COMMIT_AT ->
+                    new RestoreCommand.Commit(source.getLong(), OptionalLong.of(source.getLong()));
             case ABORT -> new RestoreCommand.Abort(source.getLong());
             default -> throw new ConcordException.Damaged("unknown step of a restore " + tag);
         };

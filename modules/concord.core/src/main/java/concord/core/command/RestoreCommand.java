@@ -1,6 +1,7 @@
 package concord.core.command;
 
 import concord.core.Value;
+import java.util.OptionalLong;
 
 /// The steps of a restore. The backup goes through the log in pieces, which every member stages.
 /// The last step replaces the whole state with it.
@@ -23,7 +24,20 @@ public sealed interface RestoreCommand extends Command {
     record Append(long id, long offset, Value piece) implements RestoreCommand {}
 
     /// Replaces the state with the file's, or changes nothing.
-    record Commit(long id) implements RestoreCommand {}
+    ///
+    /// @param onlyAt the revision that the store must have, so that no write is overwritten unseen
+    record Commit(long id, OptionalLong onlyAt) implements RestoreCommand {
+
+        /// Replaces whatever the store holds.
+        public Commit(long id) {
+            this(id, OptionalLong.empty());
+        }
+
+        @Override
+        public int format() {
+            return onlyAt.isPresent() ? Codec.WHOLE_FORMAT : 0;
+        }
+    }
 
     /// Forgets the pieces.
     record Abort(long id) implements RestoreCommand {}

@@ -32,7 +32,7 @@ public final class FirstLock {
     /// The revisions that a store has skipped, even if they have left its history.
     public static Gap gap(AttributeTable attributes) {
         String[] ends =
-                new String(attributes.get(ATTRIBUTE).value().bytes(), ISO_8859_1).split(" ");
+                new String(attributes.get(ATTRIBUTE).value().bytes(), ISO_8859_1).split(" ", -1);
         return ends.length == 2
                 ? new Gap(Long.parseLong(ends[0]), Long.parseLong(ends[1]))
                 : Gap.NONE;

@@ -5,6 +5,7 @@ import concord.core.command.Reply;
 import concord.core.command.RestoreCommand;
 import concord.core.value.StoredValue;
 import java.io.IOException;
+import java.util.OptionalLong;
 
 /// Applies restore commands.
 final class RestoreInterpreter {
@@ -20,7 +21,12 @@ final class RestoreInterpreter {
             case RestoreCommand.Begin(long id, long size) -> begin(id, size);
             case RestoreCommand.Append(long id, long offset, Value piece) ->
                     append(id, offset, StoredValue.of(piece));
-            case RestoreCommand.Commit(long id) -> commit(id);
+            case RestoreCommand.Commit(long id, OptionalLong onlyAt) ->
+                    onlyAt.isPresent() && onlyAt.getAsLong() != state.progress.revision()
+                            ? refused(
+                                    Reply.Reason.CONDITION_FAILED,
+                                    "the store has been written meanwhile")
+                            : commit(id);
             case RestoreCommand.Abort(long id) -> {
                 if (state.staging.is(id)) {
                     state.staging.clear();

@@ -87,10 +87,10 @@ public interface Matcher {
                     ? Verdict.YES
                     : comparing(comparison, right, times).apply(Canonical.of(left.array()));
         }
-        return Verdict.of(
-                left.isJson() || right.isJson()
-                        ? comparison == Comparison.NOT_EQUAL
-                        : comparison.holds(Arrays.compareUnsigned(left.array(), right.array())));
+        if (left.isJson() || right.isJson()) {
+            return Verdict.of(comparison == Comparison.NOT_EQUAL);
+        }
+        return Verdict.of(comparison.holds(Arrays.compareUnsigned(left.array(), right.array())));
     }
 
     private static Function<byte[], Verdict> comparing(
@@ -113,7 +113,7 @@ public interface Matcher {
         TimeFilter ofTimes = times.anyOf(values);
         return left -> {
             boolean isListed = rights.contains(left);
-            return isListed || ofTimes == null ? Verdict.of(isListed) : ofTimes.on(left);
+            return (isListed || ofTimes == null) ? Verdict.of(isListed) : ofTimes.on(left);
         };
     }
 

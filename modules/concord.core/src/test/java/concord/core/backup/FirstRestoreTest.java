@@ -13,7 +13,6 @@ import concord.core.Settings;
 import concord.core.Value;
 import concord.core.command.Codec;
 import concord.core.command.Command;
-import concord.core.command.RestoreCommand;
 import concord.core.engine.memory.MemoryEngine;
 import concord.core.machine.StoreMachine;
 import concord.core.request.Context;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// `backup.restore-if-empty` on one member.
@@ -217,8 +217,8 @@ class FirstRestoreTest {
 
     /// Another member has finished and served a write, after this one found the store empty.
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aMemberThatIsOvertakenOverwritesNothing(boolean hasBackup) {
+    @CsvSource({"true, Begin", "false, Begin", "true, Commit", "false, Commit"})
+    void aMemberThatIsOvertakenOverwritesNothing(boolean hasBackup, String before) {
         if (hasBackup) {
             backUp("concord", 1);
         }
@@ -228,7 +228,7 @@ class FirstRestoreTest {
             Calls other = new Calls(engine, machine, settings);
             ToLongFunction<Command> overtaking =
                     command -> {
-                        if (command instanceof RestoreCommand.Begin) {
+                        if (command.getClass().getSimpleName().equals(before)) {
                             other.write(
                                     new Command.Write(Put.of("later", Value.of(1))),
                                     it -> it,

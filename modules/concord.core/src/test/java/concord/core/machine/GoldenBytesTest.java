@@ -61,6 +61,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -241,10 +242,18 @@ class GoldenBytesTest {
     }
 
     @Test
-    void theCommandThatFormat9Adds() throws IOException {
+    void commandsThatFormat9Adds() throws IOException {
         Command command =
                 new Command.Transact(Txn.of(Delete.of("a").when(Condition.PRESENT)), true);
-        assertGolden("command-format-9.txt", Map.of("whole", command), Map.of());
+        assertGolden(
+                "command-format-9.txt",
+                new TreeMap<>(
+                        Map.of(
+                                "whole",
+                                command,
+                                "commit-at",
+                                new RestoreCommand.Commit(7, OptionalLong.of(3)))),
+                Map.of());
         assertEquals(9, Codec.FORMAT, "the newest format has no golden file");
     }
 
