@@ -19,8 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /// On the leader: commits a tick when a key or a lease is due, or when there is more history than
-/// there should be. It also clears idempotency records that no later one has displaced. Sleeps
-/// until then; every entry applied may wake it earlier.
+/// there should be, or once all members read a newer format than the log has. It also clears
+/// idempotency records that no later one has displaced. Sleeps until then; every entry applied may
+/// wake it earlier.
 public final class Ticker implements AutoCloseable {
 
     /// How long it sleeps at most: clocks jump, and leaders change.
@@ -79,7 +80,8 @@ public final class Ticker implements AutoCloseable {
                 long now = engine.timeMillis();
                 long compactTo = machine.compactTo(bounds, now);
                 long due = machine.nextDeadlineMillis();
-                boolean needed = due <= now || compactTo > machine.oldestRevision();
+                boolean needed =
+                        due <= now || compactTo > machine.oldestRevision() || hasNewerFormat();
                 if (needed && engine.status().role() == Role.LEADER) {
                     commit(new Command.Tick(compactTo));
                 } else if (needed) {
@@ -97,6 +99,11 @@ public final class Ticker implements AutoCloseable {
             }
             Thread.interrupted(); // an application's interrupt would end every sleep at once
         }
+    }
+
+    /// A member that starts while another is down learns the common format only from the log.
+    private boolean hasNewerFormat() {
+        return engine.commandFormat() > machine.reachedFormat() && engine.quorum().isPresent();
     }
 
     /// A transaction that does nothing but is recorded, which removes the expired records. They
