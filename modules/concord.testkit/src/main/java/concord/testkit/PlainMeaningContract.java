@@ -149,6 +149,7 @@ public abstract class PlainMeaningContract {
                         "{'prefix':'orders/','range':{}}",
                         "{'prefix':'orders/','where':{'and':[]}}",
                         "{'prefix':'orders/','where':{'field':'/id','op':'starts-with','value':''}}",
+                        "{'prefix':'orders/','where':{'field':'/id','op':'>','value':''}}",
                         "{'prefix':'','where':" + real + "}",
                         "{'where':{'and':["
                                 + real

@@ -1,5 +1,6 @@
 package concord.core.query;
 
+import concord.core.Comparison;
 import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Predicate;
@@ -7,6 +8,7 @@ import concord.core.Query;
 import concord.core.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -31,6 +33,12 @@ public final class Trivial {
 
     /// No key is lower. It stands for the bounds of a range that has none.
     static final Key FIRST_KEY = Key.of(new byte[1]);
+
+    /// The comparisons with the empty text that about every text passes, and that about none does.
+    private static final Set<Comparison> ABOVE =
+            Set.of(Comparison.GREATER, Comparison.GREATER_OR_EQUAL);
+
+    private static final Set<Comparison> BELOW = Set.of(Comparison.LESS, Comparison.LESS_OR_EQUAL);
 
     private Trivial() {}
 
@@ -98,7 +106,8 @@ public final class Trivial {
     }
 
     /// Whether a predicate gives a result for every document, whatever that contains. A search for
-    /// an empty text counts as true, although it spares the documents that lack its field.
+    /// or a bound of an empty text counts as true, although it spares the documents that lack its
+    /// field.
     private static boolean isAlways(boolean result, Predicate predicate) {
         return switch (predicate) {
             case Predicate.And(var all) -> result ? allAre(true, all) : oneIs(false, all);
@@ -107,7 +116,8 @@ public final class Trivial {
             case Predicate.IncludingRaw(var whole) -> isAlways(result, whole);
             case Predicate.In in -> !result && in.values().isEmpty();
             case Predicate.Exists(var pointer) -> result && pointer.isEmpty();
-            case Predicate.Compare compare -> false;
+            case Predicate.Compare(var pointer, var comparison, var operand) ->
+                    operand.equals(Value.of("")) && (result ? ABOVE : BELOW).contains(comparison);
             case Predicate.StartsWith it -> result && it.beginning().isEmpty();
             case Predicate.Contains it -> result && it.part().equals(Value.of(""));
         };
