@@ -62,6 +62,8 @@ public sealed interface Reply {
             return switch (reason) {
                 case NOT_FOUND -> new ConcordException.NotFound(message);
                 case CONDITION_FAILED -> new ConcordException.ConditionFailed(message);
+                case WRITE_FAILED ->
+                        new ConcordException.ConditionFailed(message, new FailedWrite());
                 case INVALID_REQUEST ->
                         FailurePhrase.EXECUTED_BEFORE.isIn(message)
                                 ? new ConcordException.InvalidRequest(message)
@@ -73,6 +75,12 @@ public sealed interface Reply {
                         new ConcordException.Unavailable(message);
             };
         }
+    }
+
+    /// The cause of a failure with [Reason#WRITE_FAILED]. Its message names only a key of the
+    /// request.
+    final class FailedWrite extends Exception {
+        private static final long serialVersionUID = 1L;
     }
 
     /// The reason for a refusal. The order is part of the format.
@@ -92,6 +100,8 @@ public sealed interface Reply {
         /// The command's lane has passed its number, or has not reached it.
         OUT_OF_TURN,
         /// An earlier attempt was executed, and its reply was too large to be kept.
-        RESULT_NOT_KEPT
+        RESULT_NOT_KEPT,
+        /// A write of a whole transaction has failed by itself.
+        WRITE_FAILED
     }
 }

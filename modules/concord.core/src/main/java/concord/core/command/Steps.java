@@ -13,11 +13,6 @@ import java.util.function.Predicate;
 /// Searches an operation, with all branches and nested transactions.
 public final class Steps {
 
-    /// How the refusal of a transaction ends if one of its writes has failed by itself.
-    public static final String UNDONE =
-            ", so the transaction has written nothing. To choose a branch, use a compare; for"
-                    + " writes that may fail one by one, use a bulk";
-
     private Steps() {}
 
     /// Whether an operation, or one within it, passes a test.

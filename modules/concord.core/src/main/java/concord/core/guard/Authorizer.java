@@ -23,7 +23,7 @@ import concord.core.Txn;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
-import concord.core.command.Steps;
+import concord.core.command.Reply;
 import concord.core.command.Writes;
 import concord.core.request.AccessRequest;
 import concord.core.request.AuditRequest;
@@ -352,7 +352,7 @@ record Authorizer(Handler next, Caller caller) {
     /// A unique index violation names another key, which is hidden from a caller that cannot read
     /// all keys. A write that has undone its transaction is the caller's own.
     private ConcordException redacted(ConcordException.ConditionFailed e, String message) {
-        return caller.mayEverywhere(READ) || String.valueOf(e.getMessage()).endsWith(Steps.UNDONE)
+        return caller.mayEverywhere(READ) || e.getCause() instanceof Reply.FailedWrite
                 ? e
                 : new ConcordException.ConditionFailed(message);
     }

@@ -104,7 +104,12 @@ public final class Pending<R> extends CompletableFuture<R> implements Proposal {
             return Receipt.Verdict.RECORDED;
         }
         return switch (refused.reason()) {
-            case NOT_FOUND, CONDITION_FAILED, INVALID_REQUEST, BATCH_TOO_LARGE, RESULT_NOT_KEPT ->
+            case NOT_FOUND,
+                    CONDITION_FAILED,
+                    INVALID_REQUEST,
+                    BATCH_TOO_LARGE,
+                    RESULT_NOT_KEPT,
+                    WRITE_FAILED ->
                     Receipt.Verdict.RECORDED;
             case OUTDATED_PERMIT, OUT_OF_TURN -> Receipt.Verdict.NONE;
             case NO_SESSION -> Receipt.Verdict.NO_SESSION;

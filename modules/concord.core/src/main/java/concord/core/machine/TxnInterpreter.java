@@ -18,7 +18,6 @@ import concord.core.Result;
 import concord.core.Touch;
 import concord.core.Txn;
 import concord.core.command.Reply;
-import concord.core.command.Steps;
 import concord.core.query.CostBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,13 +96,14 @@ final class TxnInterpreter {
 
     private static Reply refusal(Mutation<?> write) {
         return new Reply.Refused(
-                Reply.Reason.CONDITION_FAILED,
+                Reply.Reason.WRITE_FAILED,
                 (write instanceof Touch
                                 ? "there is no key '" + write.key() + "' to touch"
                                 : "the condition of the write of '"
                                         + write.key()
                                         + "' does not hold")
-                        + Steps.UNDONE);
+                        + ", so the transaction has written nothing. To choose a branch, use a"
+                        + " compare; for writes that may fail one by one, use a bulk");
     }
 
     private Reply rolledBack(Reply failure) {

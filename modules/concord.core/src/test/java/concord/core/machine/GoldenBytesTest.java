@@ -253,7 +253,7 @@ class GoldenBytesTest {
                                 command,
                                 "commit-at",
                                 new RestoreCommand.Commit(7, OptionalLong.of(3)))),
-                Map.of());
+                Map.of("write-failed", new Reply.Refused(Reply.Reason.WRITE_FAILED, "")));
         assertEquals(9, Codec.FORMAT, "the newest format has no golden file");
     }
 

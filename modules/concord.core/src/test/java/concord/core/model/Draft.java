@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 /// Executes one transaction on a copy of the keys.
 final class Draft {
 
+    private static final Reply FAILED = Model.refused(Reply.Reason.WRITE_FAILED);
+
     private final Keys before;
     private final Instant now;
     private final NavigableMap<Key, Entry> entries;
@@ -83,7 +85,7 @@ final class Draft {
     Reply execute(Txn txn, boolean isWhole) {
         TxnResult result = withRevision(branch(txn));
         return refusals.stream()
-                .filter(it -> isWhole || !it.equals(Model.CONFLICT))
+                .filter(it -> isWhole || !it.equals(FAILED))
                 .findFirst()
                 .orElse(new Reply.ToTransact(result));
     }
@@ -157,7 +159,7 @@ final class Draft {
         Optional<Entry> previous = old.filter(_ -> put.returnsPrevious());
         Outcome outcome = judge(put.condition(), old);
         if (outcome != Outcome.DONE) {
-            refusals.add(Model.CONFLICT);
+            refusals.add(FAILED);
             return new Written(outcome, before.revision(), previous);
         }
         revision = before.revision() + 1;
@@ -199,7 +201,7 @@ final class Draft {
         if (old.isPresent()
                 ? outcome != Outcome.DONE
                 : !List.of(Condition.ALWAYS, Condition.ABSENT).contains(delete.condition())) {
-            refusals.add(Model.CONFLICT);
+            refusals.add(FAILED);
         }
         if (outcome != Outcome.DONE) {
             return new Deleted(outcome, before.revision(), previous);
@@ -211,7 +213,7 @@ final class Draft {
     private Touched touch(Touch touch) {
         Entry old = entries.get(touch.key());
         if (old == null) {
-            refusals.add(Model.CONFLICT);
+            refusals.add(FAILED);
             return new Touched(Outcome.NOT_FOUND, before.revision());
         }
         revision = before.revision() + 1;
