@@ -44,7 +44,7 @@ class DocumentsTest {
                 import concord.core.recipe.*;
                 import java.nio.file.Files;
                 import java.nio.file.Path;
-                import java.time.Duration;
+                import java.time.*;
                 import java.util.*;
                 import java.util.concurrent.*;
                 import java.util.concurrent.Flow;

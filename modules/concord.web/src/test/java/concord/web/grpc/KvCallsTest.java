@@ -231,7 +231,7 @@ class KvCallsTest {
                                         .setCondition(Condition.newBuilder().setPresent(false)))
                         .addSuccess(Operation.newBuilder().setPut(put("k", "1")))
                         .addSuccess(Operation.newBuilder().setGet(get("k")))
-                        .addSuccess(Operation.newBuilder().setTouch(touch("k", 10)))
+                        .addSuccess(Operation.newBuilder().setTouch(touch("k", 3_600_000)))
                         .addSuccess(Operation.newBuilder().setDelete(delete("none")))
                         .addSuccess(
                                 Operation.newBuilder()

@@ -104,7 +104,7 @@ class PlainMeaningTest {
             try {
                 return client.store().async().txn(txn).join().succeeded();
             } catch (CompletionException e) {
-                throw (ConcordException) e.getCause();
+                throw (ConcordException) Objects.requireNonNull(e.getCause());
             }
         }
     }
@@ -126,10 +126,10 @@ class PlainMeaningTest {
             try {
                 return call.get();
             } catch (StatusRuntimeException e) {
-                Metadata trailers = e.getTrailers();
+                Metadata trailers = Objects.requireNonNull(e.getTrailers());
                 var text = Metadata.ASCII_STRING_MARSHALLER;
                 throw refusal(
-                        trailers.get(Metadata.Key.of("concord-code", text)),
+                        Objects.requireNonNull(trailers.get(Metadata.Key.of("concord-code", text))),
                         Objects.requireNonNullElse(
                                 trailers.get(Metadata.Key.of("concord-outcome", text)),
                                 "NOT_APPLIED"));
