@@ -39,7 +39,9 @@ enum ReleasedImage {
                 var _ = turn.lock()) {
             if (!Files.exists(whole)) {
                 run(Image.ROOT, "git archive " + commit + " | tar -x -C '" + source + "'");
-                run(source, "sed -i '/Training/d; s/zip-9/zip-0/' jlink/src/main/sh/*-image");
+                run(
+                        source,
+                        "sed -i 's/if ! .*Training.*/if false; then/; s/zip-9/zip-0/' jlink/src/main/sh/*-image");
                 run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
                 Files.createFile(whole);
             }
