@@ -31,11 +31,11 @@ txn() { tee "$data/txn" && e txn "$@" <"$data/txn"; }
 quiet() { etcdctl "$@" >/dev/null; }
 lease() { etcdctl lease grant "$1" | cut -d' ' -f2; }
 absent() { [ -z "$(etcdctl get "$1")" ]; }
-next_revision() { etcdctl get a -w fields | awk '$1 == "\"Revision\"" { print $3 + 1 }'; }
+next_revision() { echo $(($(etcdctl get a -w fields | awk '$1 == "\"Revision\"" { print $3 }') + 1)); }
 
 # Starts a command that runs until `end_after LINES` has seen that much output.
 begin() {
-    echo "\$ etcdctl $*"
+    echo "\$ etcdctl $*" | sed -E 's/--rev [0-9]+/--rev _/'
     : >"$data/stream"
     etcdctl "$@" >>"$data/stream" 2>&1 &
     streaming=$!
@@ -127,14 +127,6 @@ e put l/short 1 --lease "$short"
 await absent l/short
 e get l/short
 
-echo "# locks and elections"
-e lock name echo held
-begin watch name2 --prefix --rev "$(next_revision)"
-quiet lock name2 true
-end_after 6
-begin elect post me
-end_after 2
-
 echo "# cluster and maintenance"
 e member list -w json
 e endpoint health
@@ -145,6 +137,15 @@ e defrag
 e snapshot save "$data/snapshot"
 e member remove 1234
 e move-leader 1234
+
+# The first lock moves Concord's revision up to the clock, so nothing after it prints a revision.
+echo "# locks and elections"
+e lock name echo held
+begin watch name2 --prefix --rev "$(next_revision)"
+quiet lock name2 true
+end_after 6
+begin elect post me
+end_after 2
 
 echo "# users and roles"
 e auth enable
