@@ -21,12 +21,18 @@ export function getKey(key, revision) {
   return isPlain(key) ? get(`/kv/${key}`, query) : get('/kv', {prefix: key, limit: 1, ...query});
 }
 
-/** Sends a write. A transaction reports a failed condition in its body; this throws instead. */
+const changed = () =>
+  failure('CONDITION_FAILED', 'The key has changed meanwhile, so nothing was done.');
+
+/** Sends a write. A transaction reports a touch of an absent key in its body; this throws instead. */
 export async function write(request) {
-  const {responses} = await call(request);
-  if (responses && Object.values(responses[0])[0].outcome !== 'done') {
-    throw failure('CONDITION_FAILED', 'The key has changed meanwhile, so nothing was done.');
-  }
+  const {responses} = await call(request).catch(error => {
+    // A put may also have violated a unique index, which only the server's message tells.
+    throw error.code === 'CONDITION_FAILED' && request.body?.success?.[0].delete
+      ? changed()
+      : error;
+  });
+  if (responses && Object.values(responses[0])[0].outcome !== 'done') throw changed();
 }
 
 /** The entry, now or at a revision; null if the key is absent. */
