@@ -48,19 +48,16 @@ public final class Transactions {
     /// @param hasTicket whether it is a write of a session
     public static KeyRequest.Execute request(TxnRequest message, boolean hasTicket) {
         Txn txn = txn(message);
-        boolean isPlain =
-                txn.compares().isEmpty()
-                        && txn.failure().isEmpty()
-                        && txn.idempotencyKey().isEmpty();
+        boolean isPlain = txn.compares().isEmpty() && txn.failure().isEmpty();
         if (message.getBulk() && !isPlain) {
             throw Unknown.request(
-                    "a bulk has compares, a failure branch or an idempotency_key; leave them out, or send a transaction");
+                    "a bulk has compares or a failure branch; leave them out, or send a transaction");
         }
         // Fallback for 0.7.0: its Java client sends the write of one key like this.
         boolean isSingle =
                 !message.hasBulk()
                         && hasTicket
-                        && isPlain
+                        && txn.idempotencyKey().isEmpty()
                         && KeyRequest.only(txn) instanceof Mutation<?>;
         return new KeyRequest.Execute(txn, message.getBulk() || isSingle);
     }

@@ -46,6 +46,7 @@ import concord.core.auth.AccessRole;
 import concord.core.auth.Grant;
 import concord.core.auth.Permission;
 import concord.core.auth.Token;
+import concord.core.request.KeyRequest;
 import concord.proto.v1.DeleteRangeRequest;
 import concord.proto.v1.KeyRange;
 import concord.proto.v1.StatusResponse;
@@ -195,6 +196,13 @@ class MessagesTest {
             case 5 -> new DeletedRange(random.nextInt(9), random.nextInt(9), List.of(entry()));
             default -> new Page(List.of(entry(), entry()), perhaps(this::key), random.nextInt(9));
         };
+    }
+
+    /// A client without a session gives each of its writes an idempotency key.
+    @Test
+    void aBulkCanHaveAnIdempotencyKey() {
+        var bulk = new KeyRequest.Execute(Txn.of(Delete.of("a")).once("key"), true);
+        assertEquals(bulk, Transactions.request(Transactions.message(bulk), false));
     }
 
     @Test
