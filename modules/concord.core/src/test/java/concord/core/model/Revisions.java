@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,7 +49,10 @@ public final class Revisions {
 
     /// The revision itself, or the last one before it if the store's first lock has skipped it.
     long atOrBefore(long revision) {
-        return Objects.requireNonNullElse(all.floorKey(revision), revision);
+        var next = all.ceilingEntry(revision);
+        return next == null || next.getValue().changes.isEmpty()
+                ? revision
+                : all.floorKey(revision);
     }
 
     /// What a watch must deliver for the revisions from one to another. A replacement of the store,

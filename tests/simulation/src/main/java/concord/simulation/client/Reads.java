@@ -74,7 +74,8 @@ final class Reads {
                         it -> keys.stream().flatMap(each -> it.keys().get(each).stream()).toList());
             }
             case PAST -> {
-                long revision = Math.max(1, app.member.status().revision() + 1 - dice.below(12));
+                long revision =
+                        known(Math.max(1, app.member.status().revision() + 1 - dice.below(12)));
                 app.read(
                         key + " at " + revision,
                         it -> it.get(key, revision),
@@ -113,6 +114,16 @@ final class Reads {
         } catch (CompletionException e) {
             throw e.getCause() instanceof ConcordException known ? known : e;
         }
+    }
+
+    /// The model misses the revisions that follow a restore within its entry.
+    private long known(long revision) {
+        State newest = app.era.replay.newest();
+        boolean isMissed =
+                newest.floor() <= revision
+                        && revision <= newest.revision()
+                        && app.era.replay.revisions().at(revision).isEmpty();
+        return isMissed ? newest.revision() : revision;
     }
 
     private Keys at(State state, long revision) {
