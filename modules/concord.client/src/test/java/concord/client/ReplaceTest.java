@@ -48,6 +48,8 @@ class ReplaceTest {
             var opening =
                     CompletableFuture.supplyAsync(
                             () -> Concord.open(settings), Thread::startVirtualThread);
+            // Otherwise the leader adds an entry of its own, to bring the log to the newest format.
+            leader.store().put("first", true);
             long before = leader.status().commitIndex();
             try (Served served = Served.over(leader);
                     Client client =

@@ -118,6 +118,8 @@ class RecipesClusterTest {
                         .electionTimeout(Duration.ofSeconds(3))
                         .observers(id -> List.of(event -> count(id, event)))
                         .start(directory);
+        // Otherwise the leader adds an entry of its own, to bring the log to the newest format.
+        cluster.awaitLeader().store().put("first", true);
         counted = follower(cluster, 0).status().node();
         cluster.awaitApplied();
         return cluster;
