@@ -26,6 +26,9 @@ public final class Disk {
     /// The directory at which each process finds its own disk.
     public static final Path MOUNT = Path.of("/simulated");
 
+    /// One sync in a hundred takes up to so many times the usual duration.
+    public static final int SLOWEST_SYNC = 21;
+
     private final Inode root = new Inode(true);
     private final long syncNanos;
 
@@ -285,8 +288,8 @@ public final class Disk {
             action.run();
         }
         Scheduler scheduler = Scheduler.get();
-        scheduler.stall(
-                syncNanos + scheduler.draw(scheduler.draw(100) == 0 ? 20 * syncNanos : syncNanos));
+        int slowest = scheduler.draw(100) == 0 ? SLOWEST_SYNC : 2;
+        scheduler.stall(syncNanos + scheduler.draw((slowest - 1) * syncNanos));
         while (scheduler.now() < hangsUntil) {
             scheduler.stall(hangsUntil - scheduler.now());
         }

@@ -4,6 +4,7 @@ import concord.core.ConcordException;
 import concord.core.Value;
 import concord.core.WriteOutcome;
 import concord.simulation.RareState;
+import concord.simulation.disk.Disk;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -107,13 +108,18 @@ final class FaultyHost {
         world.timeline.note("THE LEADER " + leader + " IS KILLED");
         leader.kill();
         World.sleep(2_000);
-        requireOthersServed(
-                leader,
-                STEP_MILLIS
-                        + PAUSE_AFTER_KILL_MILLIS
-                        + world.writeTime.multipliedBy(10).toMillis());
+        requireOthersServed(leader, STEP_MILLIS + PAUSE_AFTER_KILL_MILLIS + workMillis());
         require(term() == term + 1, "the death of the leader has cost more than one term");
         world.timeline.reach(RareState.DEAD_LEADER_REPLACED_AT_ONCE);
+    }
+
+    /// What the packets and syncs of a succession may take. One slow sync counts twice: the
+    /// successor waits for the last append of each voter, and asks at intervals that double.
+    private long workMillis() {
+        return world.writeTime
+                .multipliedBy(10)
+                .plusNanos(2 * Disk.SLOWEST_SYNC * world.syncNanos)
+                .toMillis();
     }
 
     private void strike(Host faulty) {
