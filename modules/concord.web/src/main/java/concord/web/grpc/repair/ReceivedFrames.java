@@ -261,8 +261,9 @@ public final class ReceivedFrames {
                 yield over;
             }
             case Frame.WINDOW_UPDATE -> over;
-            // Helidon would disconnect, although the client still expects its responses (§6.8).
-            case Frame.GOAWAY -> !streams.areAnswered();
+            // Helidon would disconnect, although responses may be open or on their way (§6.8).
+            // Only the client knows when it has them all, so it closes the connection.
+            case Frame.GOAWAY -> true;
             default -> false;
         };
     }

@@ -1,5 +1,6 @@
 package concord.web.grpc.wire;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import concord.proto.v1.KeepAliveRequest;
@@ -7,6 +8,7 @@ import concord.proto.v1.KeepAliveResponse;
 import concord.proto.v1.LeaseGrpc;
 import concord.testkit.Await;
 import concord.web.CallServer;
+import concord.web.grpc.frame.Frame;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -122,6 +124,20 @@ class DuplexCallsTest {
             client.send(FrameClient.GOAWAY, 0, 0, new byte[8]);
             client.data(1, REQUEST);
             assertEquals("0", client.trailers(1).get("grpc-status"));
+        }
+    }
+
+    /// A response that is complete here may still be on its way, and a close would discard it.
+    @Test
+    void norDoesThatGoawayCloseTheConnectionAfterTheLastResponse() throws IOException {
+        endsWithTheRequests = true;
+        try (FrameClient client = connect()) {
+            exchange(client, 1, FrameClient.END_STREAM);
+            client.trailers(1);
+            client.send(FrameClient.GOAWAY, 0, 0, new byte[8]);
+            byte[] payload = {1, 2, 3, 4, 5, 6, 7, 8};
+            client.send(Frame.PING, 0, 0, payload);
+            assertArrayEquals(payload, client.next(Frame.PING).payload);
         }
     }
 
