@@ -2,19 +2,26 @@ package concord.raft;
 
 import static concord.raft.Hidden.field;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.raft.life.Timing;
 import concord.raft.replication.net.FrameTransport;
+import concord.raft.replication.server.ScriptedFollower;
 import concord.raft.wire.NetworkLoop;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.DirectLog;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,20 +116,61 @@ class DisturbedThreadsTest {
         }
     }
 
+    @Test
+    void theElectionTimerOutlivesAnInterrupt() {
+        assertTimesOutAfter(follower -> {
+            String name = follower.getMemberId() + "-FollowerState";
+            List<Thread> timers =
+                    Thread.getAllStackTraces().keySet().stream()
+                            .filter(it -> it.getName().startsWith(name))
+                            .toList();
+            timers.forEach(Thread::interrupt);
+            return !timers.isEmpty();
+        });
+    }
+
+    /// An append holds the timer, and does not release it if the heap is full.
+    @Test
+    void theElectionTimerOutlivesABrokenAppend() {
+        assertTimesOutAfter(follower -> DirectLog.deferElection(follower).isPresent());
+    }
+
+    /// Of two members, none can succeed the leader at once, so only the timer notices its death.
+    private void assertTimesOutAfter(Predicate<RaftServer.Division> disturbs) {
+        try (TestCluster cluster = TestCluster.of(2).start(directory)) {
+            LogAppender appender = appender(cluster);
+            Concord member = cluster.member(appender.getFollowerId().toString());
+            var follower = (RaftServer.Division) field(consensus(member), "raft", "division");
+            assertTrue(Timing.await(PATIENCE, () -> disturbs.test(follower)), "it has no timer");
+            cluster.crash(appender.getServer().getId().toString());
+            assertTrue(
+                    Timing.await(PATIENCE, () -> follower.getInfo().getLeaderId() == null),
+                    "it still waits for its leader");
+        }
+    }
+
+    /// The log's thread cannot tell how much it has written, so the member must stop.
+    @Test
+    void aLogThreadWithoutHeapReportsItsEnd() throws Exception {
+        var error = new OutOfMemoryError("imitated");
+        try (var member = new ScriptedFollower(directory)) {
+            member.beforeSync =
+                    () -> {
+                        throw error;
+                    };
+            var _ = member.log().appendEntry(ScriptedFollower.entry(0, 0));
+            assertSame(error, member.logFailure.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+    }
+
+    private static Object consensus(Concord member) {
+        return field(member, "member", "engine", "mode", "part", "consensus");
+    }
+
     private static LogAppender appender(TestCluster cluster) {
         Concord leader = cluster.awaitLeader();
         cluster.awaitApplied();
-        var all =
-                (Map<?, ?>)
-                        field(
-                                leader,
-                                "member",
-                                "engine",
-                                "mode",
-                                "part",
-                                "consensus",
-                                "followers",
-                                "appenders");
+        var all = (Map<?, ?>) field(consensus(leader), "followers", "appenders");
         return (LogAppender) all.values().iterator().next();
     }
 

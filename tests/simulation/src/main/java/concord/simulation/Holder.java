@@ -21,6 +21,7 @@ public enum Holder {
     ROUNDS("concord/raft/replication/read/RequestCoalescer", "current joined wanted"),
     INCOMING_CALLS("concord/raft/peer/IncomingCalls", "questions waitingBytes"),
     TRANSACTIONS("org/apache/ratis/server/impl/TransactionManager", "contexts"),
+    ELECTION_TIMER("org/apache/ratis/server/impl/FollowerState", ""),
     KEY_WATCH("concord/core/recipe/KeyWatch", ""),
     OUTGOING_CALLS("concord/raft/peer/OutgoingCalls", ""),
     APPENDER("concord/raft/replication/net/Appender", "");

@@ -217,8 +217,10 @@ public final class ClusterConsensus implements Consensus {
         elected(); // Ratis may have reported an election before its group was known here
     }
 
-    /// Replaces a route to the leader that has stalled. Called periodically by one thread.
+    /// Replaces an election timer or a route to the leader that has stalled. Called periodically by
+    /// one thread.
     public void tick() {
+        raft.repairTimer();
         activateWithoutLeader();
         router.watch();
     }

@@ -53,6 +53,11 @@ public final class Leftovers {
         if (all(Holder.SLOTS).anyMatch(it -> Peek.at(it, "free", Integer.class) != slots)) {
             left.add("a slot of a queue");
         }
+        if (all(Holder.ELECTION_TIMER)
+                .filter(it -> Peek.at(it, "isRunning", Boolean.class))
+                .anyMatch(it -> !isIdle(Peek.at(it, "outstandingOp", Number.class)))) {
+            left.add("a hold on the election timer");
+        }
         for (Holder kind : Holder.values()) {
             for (String field : kind.fields()) {
                 if (!all(kind)

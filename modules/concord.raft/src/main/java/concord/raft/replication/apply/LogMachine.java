@@ -510,8 +510,11 @@ public final class LogMachine extends BaseStateMachine
         listener.onFailed(
                 "the log could not be written ("
                         + cause.getMessage()
-                        + "). Nothing that was acknowledged is lost. Check the disk of data.dir and"
-                        + " its free space, then start again",
+                        + "). Nothing that was acknowledged is lost. "
+                        + (cause instanceof OutOfMemoryError
+                                ? "Give the JVM more memory"
+                                : "Check the disk of data.dir and its free space")
+                        + ", then start again",
                 cause);
     }
 

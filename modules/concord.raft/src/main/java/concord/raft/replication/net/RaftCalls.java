@@ -21,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ConfigurationHooks;
+import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -130,6 +131,20 @@ public final class RaftCalls {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    /// Replaces an election timer that is stopped although no request is in progress. It takes a
+    /// turn for that, and never waits for one.
+    public void repairTimer(RaftServer.Division member) {
+        if (appends.isIdle() && ElectionTimer.isStopped(member) && lock.tryLock()) {
+            try {
+                if (appends.isIdle()) {
+                    ElectionTimer.repair(member);
+                }
+            } finally {
+                lock.unlock();
+            }
         }
     }
 

@@ -224,6 +224,11 @@ public final class RaftMember implements ClusterConfiguration {
         Optional.ofNullable(division).ifPresent(NewServer::activate);
     }
 
+    /// See [RaftCalls#repairTimer].
+    public void repairTimer() {
+        Optional.ofNullable(division).ifPresent(calls::repairTimer);
+    }
+
     @Override
     public boolean isElected() {
         RaftServer.Division now = division;

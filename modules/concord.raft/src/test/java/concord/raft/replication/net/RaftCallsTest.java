@@ -11,18 +11,27 @@ import concord.core.Settings;
 import concord.core.value.DiskReserve;
 import concord.raft.health.Progress;
 import concord.raft.peer.PeerService;
+import concord.raft.replication.server.ScriptedFollower;
+import concord.raft.wire.Append;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.RaftOpening;
 import concord.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.DirectLog;
+import org.apache.ratis.server.impl.ElectionTimer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A stand-in for Ratis holds each request.
 class RaftCallsTest {
@@ -79,6 +88,49 @@ class RaftCallsTest {
             assertTrue(arrived.tryAcquire(20, SECONDS));
         } finally {
             mayReturn.release(2);
+        }
+    }
+
+    /// The member could otherwise become leader, and lose its entries to the end of a slow append.
+    @Test
+    void aHeldTimerIsReplacedOnlyBetweenRequests(@TempDir Path directory) throws Exception {
+        try (var follower = new ScriptedFollower(directory)) {
+            follower.append(1, null, ScriptedFollower.entry(1, 0, "a", "b"));
+            RaftServer.Division member = follower.division();
+            Thread request =
+                    Thread.ofPlatform().start(() -> assertDoesNotThrow(() -> requestVote("n2")));
+            try {
+                assertTrue(arrived.tryAcquire(20, SECONDS));
+                assertTrue(DirectLog.deferElection(member).isPresent());
+                calls.repairTimer(member);
+                assertTrue(ElectionTimer.isStopped(member));
+            } finally {
+                mayReturn.release();
+            }
+            request.join();
+            calls.repairTimer(member);
+            assertFalse(ElectionTimer.isStopped(member));
+        }
+    }
+
+    @Test
+    void aHeldTimerStaysUntilAnAppendIsSynced(@TempDir Path directory) throws IOException {
+        try (var follower = new ScriptedFollower(directory)) {
+            follower.append(1, null, ScriptedFollower.entry(1, 0, "a", "b"));
+            RaftServer.Division member = follower.division();
+            var synced = new CompletableFuture<AppendEntriesReplyProto>();
+            calls.serve(
+                    StandIn.of(RaftServer.class, it -> it.equals("getDivision") ? member : synced));
+            var opening = new RaftOpening("b", UUID.randomUUID().toString(), "a", new byte[0]);
+            calls.open(PeerCall.APPEND, opening, StandIn.of(PeerService.Caller.class, _ -> null))
+                    .receive(new Append(2, 0, false, -1, null, List.of()).encoded());
+            assertTrue(DirectLog.deferElection(member).isPresent());
+            calls.repairTimer(member);
+            assertTrue(ElectionTimer.isStopped(member));
+
+            synced.completeExceptionally(new OutOfMemoryError("imitated"));
+            calls.repairTimer(member);
+            assertFalse(ElectionTimer.isStopped(member));
         }
     }
 

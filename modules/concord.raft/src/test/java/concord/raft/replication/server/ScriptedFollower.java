@@ -53,7 +53,10 @@ public final class ScriptedFollower implements AutoCloseable {
     volatile Runnable afterLoad = () -> {};
 
     /// Runs on the log's thread.
-    volatile Runnable beforeSync = () -> {};
+    public volatile Runnable beforeSync = () -> {};
+
+    /// What would stop a member.
+    public final CompletableFuture<Throwable> logFailure = new CompletableFuture<>();
 
     volatile boolean failsToTruncate;
 
@@ -134,6 +137,16 @@ public final class ScriptedFollower implements AutoCloseable {
     public InstallSnapshotResult install(
             long term, LogEntryProto last, LogEntryProto configuration, boolean isWhole)
             throws IOException, NoSuchAlgorithmException {
+        return install(chunk(term, last, configuration, isWhole));
+    }
+
+    InstallSnapshotResult install(InstallSnapshotRequestProto.Builder chunk) throws IOException {
+        return server.installSnapshot(chunk.build()).getResult();
+    }
+
+    InstallSnapshotRequestProto.Builder chunk(
+            long term, LogEntryProto last, LogEntryProto configuration, boolean isWhole)
+            throws NoSuchAlgorithmException {
         var request =
                 InstallSnapshotRequestProto.newBuilder()
                         .setServerRequest(head())
@@ -151,7 +164,7 @@ public final class ScriptedFollower implements AutoCloseable {
                                         ByteString.copyFrom(
                                                 MessageDigest.getInstance("MD5").digest()))
                                 .setDone(isWhole));
-        return server.installSnapshot(request.build()).getResult();
+        return request;
     }
 
     /// Hands the leadership over to it.
@@ -213,6 +226,11 @@ public final class ScriptedFollower implements AutoCloseable {
             if (failsToTruncate) {
                 throw new IOException("the test fails this truncation");
             }
+        }
+
+        @Override
+        public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+            logFailure.complete(cause);
         }
 
         @Override
