@@ -1,11 +1,15 @@
 package concord.raft;
 
 import static concord.raft.Hidden.field;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.raft.life.Timing;
 import concord.raft.replication.net.FrameTransport;
@@ -23,8 +27,11 @@ import java.util.function.Predicate;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.DirectLog;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +167,41 @@ class DisturbedThreadsTest {
                     };
             var _ = member.log().appendEntry(ScriptedFollower.entry(0, 0));
             assertSame(error, member.logFailure.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        }
+    }
+
+    /// An append waits under the log's lock, which would keep the member from closing.
+    @Test
+    void anAppendDoesNotWaitForALogThreadThatHasEnded() throws Exception {
+        try (var member = new ScriptedFollower(directory)) {
+            member.beforeSync =
+                    () -> {
+                        throw new OutOfMemoryError("imitated");
+                    };
+            RaftLog log = member.log();
+            Executable fillTheQueue =
+                    () -> {
+                        for (long index = 0; ; index++) {
+                            var _ = log.appendEntry(ScriptedFollower.entry(0, index));
+                        }
+                    };
+            assertTimeoutPreemptively(
+                    PATIENCE, () -> assertThrows(RuntimeException.class, fillTheQueue));
+            assertEquals(LifeCycle.State.CLOSED, member.division().getInfo().getLifeCycleState());
+        }
+    }
+
+    @Test
+    void aLogWithoutHeapAsksForMemory() {
+        try (TestCluster cluster = TestCluster.of(2).start(directory)) {
+            Concord leader = cluster.awaitLeader();
+            var division = (RaftServer.Division) field(consensus(leader), "raft", "division");
+            var error = new OutOfMemoryError("imitated");
+            division.getStateMachine().event().notifyLogFailed(error, null);
+            String message =
+                    assertThrows(ConcordException.class, () -> leader.store().delete("a"))
+                            .getMessage();
+            assertTrue(message.contains("Give the JVM more memory"), message);
         }
     }
 
