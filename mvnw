@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs the installed Maven. If there is none, or if MVNW_REPOURL is set, it runs the version below,
-# which it downloads once from the Maven repository at that address. ./build also finds the JDK.
+# Runs the installed Maven. If that is missing or too old, or if MVNW_REPOURL is set, it runs the version
+# below, which it downloads once from the Maven repository at that address. ./build also finds the JDK.
 set -eu
 
 version=3.10.3
@@ -11,14 +11,20 @@ refuse() {
     exit 1
 }
 
+# An older Maven fails before it reaches the check in pom.xml, with a plugin's message.
+problem="Maven is missing: no 'mvn' on the PATH."
 if [ -z "${MVNW_REPOURL:-}" ] && command -v mvn >/dev/null; then
-    exec mvn "$@"
+    installed=$(mvn --batch-mode --version 2>/dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p')
+    case $installed in
+        [12].* | 3.[0-9].*) problem="Concord needs Maven 3.10, and 'mvn' on the PATH is $installed." ;;
+        *) exec mvn "$@" ;;
+    esac
 fi
 
 name=apache-maven-$version
 cache=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/concord
 if [ ! -d "$cache/$name" ]; then
-    [ -n "${MVNW_REPOURL:-}" ] || refuse "Maven is missing: no 'mvn' on the PATH.
+    [ -n "${MVNW_REPOURL:-}" ] || refuse "$problem
 Install Maven 3.10 or newer,
 or set MVNW_REPOURL to the address of Maven Central or a mirror, to download Maven $version."
     mkdir -p "$cache"

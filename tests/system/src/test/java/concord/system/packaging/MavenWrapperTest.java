@@ -29,13 +29,14 @@ class MavenWrapperTest {
                 eval "$(grep ^version= mvnw)"
                 name=apache-maven-$version
                 published=repository/org/apache/maven/apache-maven/$version
-                mkdir -p tools installed $name/bin $published
-                for tool in sh tar gzip sha512sum mkdir mktemp mv rm curl; do
+                mkdir -p tools installed old $name/bin $published
+                for tool in sh tar gzip sha512sum mkdir mktemp mv rm curl sed; do
                     ln -s "$(command -v $tool)" tools
                 done
-                echo 'echo installed "$@"' >installed/mvn
+                echo 'echo Apache Maven 3.10.0 "$@"' >installed/mvn
+                echo 'echo Apache Maven 3.9.12 "$@"' >old/mvn
                 echo 'echo downloaded "$@"' >$name/bin/mvn
-                chmod +x installed/mvn $name/bin/mvn
+                chmod +x installed/mvn old/mvn $name/bin/mvn
                 tar -czf - $name | tee $published/$name-bin.tar.gz | sha512sum | cut -c -128 >sum
                 sed "s/^sha512=.*/sha512=$(cat sum)/" mvnw >trusting
                 """,
@@ -47,7 +48,16 @@ class MavenWrapperTest {
         String installed = "PATH=\"$PWD/installed:$PATH\" ";
 
         assertEquals("downloaded -v\n", run(installed + DOWNLOAD + "sh trusting -v"));
-        assertEquals("installed -v\n", run(installed + "sh trusting -v"));
+        assertEquals("Apache Maven 3.10.0 -v\n", run(installed + "sh trusting -v"));
+    }
+
+    @Test
+    void neverRunsAnOlderMaven() throws Exception {
+        String old = "PATH=\"$PWD/old:$PATH\" ";
+
+        assertRefused("needs Maven 3.10, and 'mvn' on the PATH is 3.9.12", old + "sh trusting");
+        run(DOWNLOAD + "sh trusting");
+        assertEquals("downloaded -v\n", run(old + "sh trusting -v"));
     }
 
     @Test
