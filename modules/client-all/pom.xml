@@ -90,15 +90,19 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${relocate.from}">
-                  <fileset dir="../concord.client/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../concord.proto/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/grpc-api/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/grpc-netty/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/grpc-protobuf/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/grpc-protobuf-lite/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/grpc-stub/target/classes" excludes="module-info.class"/>
-                  <fileset dir="../third-party/protobuf/target/classes" excludes="module-info.class,META-INF/LICENSE"/>
+                <!-- By content, since a class that is compiled again is mostly the same. -->
+                <copy todir="${relocate.from}" overwrite="true">
+                  <multirootfileset type="file" excludes="module-info.class,META-INF/LICENSE,META-INF/jpms.args">
+                    <basedir file="../concord.client/target/classes"/>
+                    <basedir file="../concord.proto/target/classes"/>
+                    <basedir file="../third-party/grpc-api/target/classes"/>
+                    <basedir file="../third-party/grpc-netty/target/classes"/>
+                    <basedir file="../third-party/grpc-protobuf/target/classes"/>
+                    <basedir file="../third-party/grpc-protobuf-lite/target/classes"/>
+                    <basedir file="../third-party/grpc-stub/target/classes"/>
+                    <basedir file="../third-party/protobuf/target/classes"/>
+                    <different targetdir="${relocate.from}"/>
+                  </multirootfileset>
                 </copy>
                 <copy file="../third-party/protobuf/LICENSE" tofile="${relocate.from}/META-INF/license/LICENSE.protobuf.txt"/>
               </target>
