@@ -64,7 +64,7 @@
     <bcrypt.bytes.version>1.5.0</bcrypt.bytes.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <!-- The official OTLP messages, for a test. -->
-    <opentelemetry.proto.version>1.11.0-alpha</opentelemetry.proto.version>
+    <opentelemetry.proto.version>1.12.0-alpha</opentelemetry.proto.version>
     <simpleclient.version>0.16.0</simpleclient.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
     <protobuf.version>4.37.1</protobuf.version>
@@ -120,7 +120,7 @@
     <pitest.junit.version>1.2.3</pitest.junit.version>
     <protobuf.plugin.version>5.1.14</protobuf.plugin.version>
     <resources.plugin.version>3.5.0</resources.plugin.version>
-    <source.plugin.version>3.4.0</source.plugin.version>
+    <source.plugin.version>3.5.0</source.plugin.version>
     <spotless.plugin.version>3.12.0</spotless.plugin.version>
     <surefire.plugin.version>3.7.0</surefire.plugin.version>
 
@@ -242,7 +242,7 @@
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2-mvstore</artifactId>
-        <version>2.5.252</version>
+        <version>2.6.260</version>
       </dependency>
       <dependency>
         <groupId>com.alipay.sofa</groupId>
