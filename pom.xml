@@ -153,9 +153,6 @@
     <golden.update>false</golden.update>
     <compiler.lint>all</compiler.lint>
     <compiler.proc>none</compiler.proc>
-    <!-- Error Prone and NullAway take longer than the compiler: they run with -Dlint. -->
-    <compiler.checks>-XDcompilePolicy=simple</compiler.checks>
-    <compiler.errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=concord,example -XepOpt:NullAway:JSpecifyMode=true -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</compiler.errorprone>
     <!-- Filled in by JaCoCo; empty when it is skipped. -->
     <jacoco.agent/>
     <!-- Coverage is measured when it is asked for: -Djacoco.skip=false. -->
@@ -423,22 +420,7 @@
             <compilerArgs>
               <arg>-Xlint:${compiler.lint}</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${compiler.checks}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -685,7 +667,7 @@
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
-    <!-- `./build -q -Dquick -Dlint -DskipTests package` -->
+    <!-- Writes down each module's class path, for tests/lint/run. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -693,28 +675,19 @@
           <name>lint</name>
         </property>
       </activation>
-      <properties>
-        <compiler.checks>${compiler.errorprone}</compiler.checks>
-      </properties>
       <build>
         <plugins>
-          <!-- Without its list of sources, the compiler also checks classes that are up to date. -->
           <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <id>recompile</id>
-                <phase>initialize</phase>
+                <id>lint</id>
+                <phase>test-compile</phase>
                 <goals>
-                  <goal>clean</goal>
+                  <goal>build-classpath</goal>
                 </goals>
                 <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}/maven-status</directory>
-                    </fileset>
-                  </filesets>
+                  <outputFile>${project.build.directory}/classpath</outputFile>
                 </configuration>
               </execution>
             </executions>
@@ -758,7 +731,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- The development loop: `./build -q -Dquick -pl modules/concord.core -am test`. -->
+    <!-- No source jars and no format check: `./build -Dquick package`. -->
     <profile>
       <id>quick</id>
       <activation>

@@ -15,6 +15,7 @@
   <description>All that tests or measures the whole system; see README.md. None of it is published.</description>
 
   <modules>
+    <module>lint</module>
     <module>system</module>
     <module>interop/etcd</module>
     <module>interop/node</module>

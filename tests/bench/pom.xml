@@ -133,7 +133,7 @@
             <!-- The JMH processor leaves the annotations of tests unclaimed. -->
             <arg>-Xlint:-processing</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>

@@ -47,7 +47,7 @@
             <!-- A second build generates the classes again, and javac warns that they exist. -->
             <arg>-Xlint:-processing</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jcstress</groupId>
               <artifactId>jcstress-core</artifactId>

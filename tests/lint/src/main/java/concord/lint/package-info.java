@@ -1,0 +1,5 @@
+/// Runs the linters on the sources and tests of all modules.
+@NullMarked
+package concord.lint;
+
+import org.jspecify.annotations.NullMarked;
