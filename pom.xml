@@ -695,6 +695,21 @@
         </plugins>
       </build>
     </profile>
+    <!-- For `./build test MODULE`, which names a test file of that module. The others only compile their sources. -->
+    <profile>
+      <id>below</id>
+      <activation>
+        <property>
+          <name>tested.file</name>
+        </property>
+        <file>
+          <missing>${basedir}/${tested.file}</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
     <!-- Mutation tests of the classes that core and raft list: `./build -Ppit -pl modules/concord.raft -am verify`. -->
     <profile>
       <id>pit</id>
