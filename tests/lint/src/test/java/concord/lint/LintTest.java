@@ -32,7 +32,7 @@ class LintTest {
     @CsvSource({
         "src/main, String name() { return null; }, [NullAway]",
         "src/test, String name() { return null; }, [NullAway]",
-        "src/test, private void unused() {}, [UnusedMethod]"
+        "src/test, private void idle() {}, [UnusedMethod]"
     })
     void errorsAndWarningsAreFindings(String folder, String method, String check)
             throws IOException {
