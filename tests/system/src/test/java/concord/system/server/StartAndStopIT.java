@@ -9,7 +9,6 @@ import concord.image.Image;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -18,11 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StartAndStopIT {
 
-    private static final Duration GRACE = Duration.ofSeconds(5);
-
     @TempDir Path directory;
 
     @Test
+    @Tag("smoke")
     void dataSurvivesARestart() {
         try (ServerProcess server = Image.start(directory);
                 HttpApi api = new HttpApi(server.address())) {

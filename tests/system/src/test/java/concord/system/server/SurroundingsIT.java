@@ -50,6 +50,8 @@ class SurroundingsIT {
                                 Image.CONCORD.getParent() + ":" + System.getenv("PATH"),
                                 "CONCORD_ENDPOINT",
                                 endpoint,
+                                "CONCORD_TIMEOUT",
+                                "1m",
                                 "CONCORD_HTTP_PORT",
                                 ports.getFirst().toString()));
         return ServerProcess.start(shell);
