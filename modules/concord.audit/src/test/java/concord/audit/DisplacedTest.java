@@ -91,6 +91,7 @@ class DisplacedTest {
     }
 
     @Test
+    @Tag("long")
     void aBreakIsRecordedAlsoIfANewFileWasDue() throws IOException {
         try (Concord concord = Trails.member(parent)) {
             Trails.put(concord, 0, 3);

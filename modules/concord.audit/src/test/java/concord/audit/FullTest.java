@@ -179,6 +179,7 @@ class FullTest {
     }
 
     @Test
+    @Tag("long")
     void theTrailDoesNotUseUpTheReserve() {
         Settings settings =
                 Trails.settings(directory).toBuilder()
@@ -198,6 +199,7 @@ class FullTest {
     }
 
     @Test
+    @Tag("long")
     void expiredFilesAreDeletedWhileTheDiskIsFull() throws IOException {
         Trails.Clock clock = new Trails.Clock("2026-01-01T12:00:00Z");
         Disk headWritable =
@@ -273,6 +275,7 @@ class FullTest {
     }
 
     @Test
+    @Tag("long")
     void aCallerThatWaitsTooLongForRoomIsRefused() throws Exception {
         int places = 16;
         try (Concord concord =
@@ -308,6 +311,7 @@ class FullTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberClosedOnAFullDiskCountsTheLostLines() {
         Concord concord = open();
         concord.store().put("before", Value.of(1));
@@ -324,6 +328,7 @@ class FullTest {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("long")
     void aMemberClosesOnAFullDiskAfterItsClockHasGoneBack() throws IOException {
         Trails.Clock clock = new Trails.Clock("2026-01-01T12:00:00Z");
         Disk headWritable =

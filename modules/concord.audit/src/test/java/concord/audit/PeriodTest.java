@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class PeriodTest {
     }
 
     @Test
+    @Tag("long")
     void isFoundWhileTheClockGoesBackAndTheMemberRestarts() {
         long seed = Long.getLong("seed", new Random().nextLong());
         System.out.println("seed " + seed);

@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Puts, reads and updates objects of generated classes. Their `toString` is the judge.
+@Tag("long")
 class GeneratedShapesTest {
 
     @TempDir Path directory;

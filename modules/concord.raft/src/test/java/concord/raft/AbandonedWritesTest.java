@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member is cut off just as a write arrives, and returns after the caller has gone.
+@Tag("long")
 class AbandonedWritesTest {
 
     private static final Duration SHORT = Duration.ofMillis(100);
@@ -96,7 +97,6 @@ class AbandonedWritesTest {
     }
 
     @Test
-    @Tag("long")
     void norIsOneWhoseThreadWasInterrupted() {
         Thread.currentThread().interrupt();
         assertThrows(ConcordException.Unavailable.class, () -> cutOff.put("key", OLD));
@@ -106,7 +106,6 @@ class AbandonedWritesTest {
     }
 
     @Test
-    @Tag("long")
     void norIsOneWhoseFutureIsCancelled() {
         cutOff.async().put("key", OLD).cancel(false);
         guarded.async().put("key", OLD).cancel(false);
@@ -116,7 +115,6 @@ class AbandonedWritesTest {
     }
 
     @Test
-    @Tag("long")
     void norIsOneWhoseRemoteCallerHasLeft() {
         var hasLeft = new AtomicBoolean();
         var own = (StoreFacade) cutOff;
@@ -130,7 +128,6 @@ class AbandonedWritesTest {
 
     /// The large value makes the member send its batch while the first is still in flight.
     @Test
-    @Tag("long")
     void theOtherWritesOfItsBatchAreSentAndAnswered() {
         Store impatient = cutOff.timeout(SHORT);
         var first = impatient.async().put("key", OLD);

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ class AccessClusterTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterHasOneRootTokenWhichStaysThroughRestarts() throws IOException {
         try (TestCluster cluster =
                 TestCluster.of(3).set(Settings.AUTH_ENABLED.name(), "true").start(directory)) {

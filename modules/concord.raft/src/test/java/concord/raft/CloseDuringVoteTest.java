@@ -10,10 +10,12 @@ import concord.raft.replication.server.RaftMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Ratis holds the division's monitor while it saves a vote, so the test holds it too.
+@Tag("long")
 class CloseDuringVoteTest {
 
     @Test

@@ -75,6 +75,7 @@ class DisturbedThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void heartbeatsOutliveAnInterrupt() throws InterruptedException {
         try (TestCluster cluster = TestCluster.of(2).start(directory)) {
             LogAppender appender = appender(cluster);
@@ -124,6 +125,7 @@ class DisturbedThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void theElectionTimerOutlivesAnInterrupt() {
         assertTimesOutAfter(follower -> {
             String name = follower.getMemberId() + "-FollowerState";
@@ -138,6 +140,7 @@ class DisturbedThreadsTest {
 
     /// An append holds the timer, and does not release it if the heap is full.
     @Test
+    @Tag("long")
     void theElectionTimerOutlivesABrokenAppend() {
         assertTimesOutAfter(follower -> DirectLog.deferElection(follower).isPresent());
     }
@@ -192,6 +195,7 @@ class DisturbedThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void aLogWithoutHeapAsksForMemory() {
         try (TestCluster cluster = TestCluster.of(2).start(directory)) {
             Concord leader = cluster.awaitLeader();

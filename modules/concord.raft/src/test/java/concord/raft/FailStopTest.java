@@ -100,6 +100,7 @@ class FailStopTest {
 
     /// The steps of docs/recovery.md.
     @Test
+    @Tag("long")
     void anEntryThatNoMemberCanApplyIsNamedAndCanBeSkipped() {
         Settings settings = owner.settings(directory);
         try (Concord concord = Concord.open(settings)) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class JoinOnlyTest {
 
     /// It would be enough for a cluster by itself.
     @Test
+    @Tag("long")
     void aMemberWaitsUntilItIsAdded() {
         Map<String, String> joining =
                 Map.of("cluster.join-only", "true", "cluster.bootstrap-expect", "1");

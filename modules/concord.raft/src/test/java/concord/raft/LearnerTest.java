@@ -49,6 +49,7 @@ class LearnerTest {
     }
 
     @Test
+    @Tag("long")
     void itStaysALearnerUnderAnotherLeaderAndAfterARestartAndSoDoesItsSuccessor() {
         try (TestCluster cluster = start(2);
                 Newcomer third = Newcomer.of(cluster, "n3", directory, Map.of());

@@ -8,11 +8,13 @@ import concord.core.Store;
 import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member returns after its messages were lost, not just delayed, on connections that look
 /// healthy.
+@Tag("long")
 class LostMessagesTest {
 
     @TempDir Path directory;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class PastMembersTest {
     private static final Map<String, String> CALMLY = Map.of("raft.election-timeout", "2s");
 
     @Test
+    @Tag("long")
     void aLeaderKeepsNeitherFormerFollowersNorTheirConfigurations(@TempDir Path directory) {
         try (TestCluster cluster = TestCluster.of(1).electionTimeout(CALM).start(directory)) {
             Concord leader = cluster.awaitLeader();

@@ -45,6 +45,7 @@ class QuietTest {
     }
 
     @Test
+    @Tag("long")
     void aStandaloneMemberPrintsNothingOnTheClassPath() throws Exception {
         assertEquals(
                 List.of("hello", "hello"), run(withoutBackend(), Standalone.class, "" + directory));

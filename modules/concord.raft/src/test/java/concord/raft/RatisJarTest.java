@@ -15,9 +15,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The build leaves packages out of Ratis' jar.
+@Tag("long")
 class RatisJarTest {
 
     private static final Pattern BUNDLED = Pattern.compile("org/apache/ratis/[\\w/$]+");

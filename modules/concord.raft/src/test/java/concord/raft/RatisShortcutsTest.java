@@ -23,12 +23,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The edits of Ratis that save work (ADR 16) do save it.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class RatisShortcutsTest {
 
     private Engines members;

@@ -47,6 +47,7 @@ class RecipesClusterTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("long")
     void aFreeLockTakesOneRoundAndItsReleaseAnother() {
         try (TestCluster cluster = countingCluster()) {
             Lock lock = new Lock(follower(cluster, 0).store(), "jobs", LONG_TTL);
@@ -59,6 +60,7 @@ class RecipesClusterTest {
     }
 
     @Test
+    @Tag("long")
     void aHandoverTakesOneRound() {
         try (TestCluster cluster = countingCluster()) {
             Concord waiter = follower(cluster, 0);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The recovery of n3 looks for the other members wherever discovery finds an instance.
+@Tag("long")
 class RecoverDiscoveryTest {
 
     private static final Set<String> LOST = Set.of("n1", "n2");
@@ -96,7 +97,6 @@ class RecoverDiscoveryTest {
     }
 
     @Test
-    @Tag("long")
     void anUnknownProgramDoesNotBlockIt() throws IOException {
         try (var silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             assertEquals(
@@ -133,7 +133,6 @@ class RecoverDiscoveryTest {
     }
 
     @Test
-    @Tag("long")
     void aLookupWithoutAResultBlocksItUntilTheOperatorListsTheAddresses() {
         String own = "n3@" + cluster.address("n3");
         assertRefused(

@@ -74,6 +74,7 @@ class RequiredTokensTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberWithoutTheSettingRequiresTokensLikeItsCluster() {
         try (TestCluster cluster =
                 TestCluster.of(3)

@@ -94,6 +94,7 @@ class RestoreIfEmptyTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterRestoresOnceAndNotWhenAMemberRestarts() {
         Value saved = backUp(10);
         try (TestCluster cluster =

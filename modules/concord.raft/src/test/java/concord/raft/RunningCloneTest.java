@@ -104,6 +104,7 @@ class RunningCloneTest {
 
     /// The clone that sends a request has the name of a voter, or that of the recipient itself.
     @Test
+    @Tag("long")
     void aCloneCanNeitherStopNorRemoveAMember(@TempDir Path directory) {
         var autopilot = Map.of("cluster.autopilot", "true");
         try (var members =
@@ -135,6 +136,7 @@ class RunningCloneTest {
 
     /// No probe meets the next run of a member that has left, so it would wait in vain.
     @Test
+    @Tag("long")
     void aRunOutsideTheClusterNeedsNoMeetingToLeave(@TempDir Path directory) {
         var autopilot = Map.of("cluster.autopilot", "true");
         var leaving = Map.of("cluster.autopilot", "true", "cluster.leave-on-stop", "true");

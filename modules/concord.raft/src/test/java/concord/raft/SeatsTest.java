@@ -113,6 +113,7 @@ class SeatsTest {
     /// A lone caller writes the log on its own thread.
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
+    @Tag("long")
     void aStandaloneMemberGrowsWithoutFailingAWriteOrAWatch(int callers) throws Exception {
         try (Concord first =
                         open(0, Map.of("cluster.name", "named", "snapshot.log-bytes", "1MiB"));

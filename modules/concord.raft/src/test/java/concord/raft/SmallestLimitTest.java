@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members that allow values of different sizes: the smallest limit counts.
+@Tag("long")
 class SmallestLimitTest {
 
     private static final String LIMIT = Settings.VALUE_MAX_BYTES.name();
@@ -49,7 +50,6 @@ class SmallestLimitTest {
     }
 
     @Test
-    @Tag("long")
     void aLeaderWithAHigherLimitCatchesAFollowerUp() {
         try (TestCluster cluster =
                 TestCluster.of(3)

@@ -153,6 +153,7 @@ class SoloModeTest {
     }
 
     @Test
+    @Tag("long")
     void smallBatchesDoNotOvertakeLargeOnes() {
         Value fillsABatch = Value.raw(new byte[256 << 10]);
         List<CompletableFuture<Written>> writes = new ArrayList<>();

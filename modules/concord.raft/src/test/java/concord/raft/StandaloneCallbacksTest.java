@@ -7,9 +7,11 @@ import concord.core.Store;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the contract for callbacks against a standalone member.
+@Tag("long")
 class StandaloneCallbacksTest extends CallbackContract {
 
     private Concord concord;

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class StartedAloneTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("long")
     void aMemberOfThreeIsRefusedAndGoesOnAmongThem() {
         try (TestCluster cluster = TestCluster.of(3).start(directory)) {
             cluster.awaitLeader().store().put("key", Value.of(1));
@@ -45,6 +47,7 @@ class StartedAloneTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterOfOneGoesOn() {
         try (TestCluster cluster = TestCluster.of(1).start(directory)) {
             cluster.awaitLeader().store().put("key", Value.of(1));
@@ -57,6 +60,7 @@ class StartedAloneTest {
 
     /// While it was alone it had no address that others could use.
     @Test
+    @Tag("long")
     void aMemberThatStartedAloneIsReachedByNewMembers() {
         try (Concord alone = Concord.open(settings(directory.resolve("n1")))) {
             alone.store().put("key", Value.of(1));

@@ -10,10 +10,12 @@ import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A caller from outside the cluster gets only a handshake, and a part in formation.
+@Tag("long")
 class StrangerTest {
 
     @Test

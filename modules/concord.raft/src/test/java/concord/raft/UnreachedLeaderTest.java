@@ -9,10 +9,12 @@ import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member that receives from the leader but cannot send to it.
+@Tag("long")
 class UnreachedLeaderTest {
 
     @TempDir Path directory;

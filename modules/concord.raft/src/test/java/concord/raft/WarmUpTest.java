@@ -7,10 +7,12 @@ import concord.core.Concord;
 import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Warming up runs real rounds and leaves the store as it was.
+@Tag("long")
 class WarmUpTest {
 
     @TempDir Path directory;

@@ -27,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -117,6 +118,7 @@ class BrokenLockTest {
     }
 
     @Test
+    @Tag("long")
     void theLockOfAThreadThatHasEndedStaysHeldWithAWarningUntilItIsBroken() throws Exception {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger("concord");

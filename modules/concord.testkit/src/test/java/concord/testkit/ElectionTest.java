@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -190,6 +191,7 @@ class ElectionTest {
     }
 
     @Test
+    @Tag("long")
     void aCallbackThatNeverReturnsDoesNotKeepTheLeadership() throws InterruptedException {
         CompletableFuture<Boolean> never = new CompletableFuture<>();
         Candidacy stuck =

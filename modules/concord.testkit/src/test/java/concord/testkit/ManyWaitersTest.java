@@ -36,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ class ManyWaitersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 100, 1000})
+    @Tag("long")
     void waitersOfASemaphoreShareTheirWatch(int callers) throws Exception {
         AtomicInteger holders = new AtomicInteger();
 
@@ -160,6 +162,7 @@ class ManyWaitersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 100, 1000})
+    @Tag("long")
     void readersAndWritersShareTheirWatch(int callers) throws Exception {
         ReadWriteLock lock = new ReadWriteLock(client, "table", TTL);
         AtomicInteger holders = new AtomicInteger();

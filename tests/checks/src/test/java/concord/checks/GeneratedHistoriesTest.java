@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ class GeneratedHistoriesTest {
     private final RandomGenerator random = new SplittableRandom(seed);
 
     @Test
+    @Tag("long")
     void longHistoriesOfAnAtomicStoreAreRight() {
         for (int i = 0; i < 2; i++) {
             GeneratedHistory generated = new GeneratedHistory(random, 16, 1, i % 2 == 0);
@@ -37,6 +39,7 @@ class GeneratedHistoriesTest {
     }
 
     @Test
+    @Tag("long")
     void longHistoriesWithTransactionsAreRight() {
         GeneratedHistory generated = new GeneratedHistory(random, 16, 4, true);
         List<Call> calls = generated.calls(20_000);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -180,6 +181,7 @@ class LinearizabilityTest {
 
     /// Many concurrent, mostly commuting calls: intractable without memoization.
     @Test
+    @Tag("long")
     void itRemembersWhatItHasMet() {
         List<Call<Asked, Integer>> history = new ArrayList<>();
         for (int i = 0; i < 16; i++) {

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The index against a sorted map, and under readers.
@@ -234,6 +235,7 @@ class OrderedIndexTest {
     /// Runs of keys come and go near the iterator, so that its leaf and that leaf's parent are
     /// split, joined and dropped. Every thousandth key stays.
     @Test
+    @Tag("long")
     void anIteratorOutlastsItsNodes() {
         int numbers = 20_000;
         Seeds.each(
@@ -279,6 +281,7 @@ class OrderedIndexTest {
 
     /// Even numbers stay for ever, odd ones come and go: a scan sees each even one once.
     @Test
+    @Tag("long")
     void readersMeetWhatStaysOnceAndInOrder() throws Exception {
         int numbers = 4_000;
         OrderedIndex<Item> index = new OrderedIndex<>();

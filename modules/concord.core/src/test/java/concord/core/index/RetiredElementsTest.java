@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Iterators skip what is retired at their revision, and nothing else, while runs of elements are
@@ -77,6 +78,7 @@ class RetiredElementsTest {
     }
 
     @Test
+    @Tag("long")
     void thePresentIsExactlyWhatIsLiveAndThePastMissesNothing() {
         Seeds.each(
                 8,

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 ///
 /// To count the visits, each such key gets its first version back, unknown to the indexes. A read
 /// that visits it then finds one more result.
+@Tag("long")
 class DeadKeysTest {
 
     /// How the keys lost their first version, and what happened then.

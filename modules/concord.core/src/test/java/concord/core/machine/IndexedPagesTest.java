@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A query has the same pages with and without an index, while writes and compactions go on.
@@ -42,6 +43,7 @@ class IndexedPagesTest {
 
     /// No index serves an `or`, so one view gives both answers.
     @Test
+    @Tag("long")
     void aConcurrentWriterChangesNoPage() {
         Seeds.each(
                 2,

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// show that, since a load must also rebuild counters, queues, orders and postings.
 ///
 /// The original applies commands as their proposer does, and the copy decodes them.
+@Tag("long")
 class LoadedStateTest {
 
     @ParameterizedTest

@@ -27,10 +27,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Readers of ranges and indexes against the one writer. Each revision has the same number of live
 /// keys among thousands of deleted ones, so a reader can tell when it has skipped one.
+@Tag("long")
 class RangeReadersTest {
 
     private static final int KEYS = 10_000;

@@ -26,10 +26,12 @@ import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Many readers and captures against the one writer, without a lock between them. Every value says
 /// which revision wrote it, so that a reader can tell a torn entry from a whole one.
+@Tag("long")
 class ReadersTest {
 
     private static final List<Key> KEYS =

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An application can replace Jackson, so commands, snapshots and backups must not need it.
+@Tag("long")
 class WithoutJacksonTest {
 
     /// A member that decodes an entry, applies it, and starts again from its snapshot. It takes and

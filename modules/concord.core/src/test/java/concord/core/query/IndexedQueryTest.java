@@ -20,12 +20,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// An index changes no result: every operator, with every type of operand, finds the same rows in
 /// stores that differ only in their indexes.
+@Tag("long")
 class IndexedQueryTest {
 
     private static final String FIELD = "/f";

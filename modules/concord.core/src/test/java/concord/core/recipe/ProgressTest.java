@@ -196,6 +196,7 @@ class ProgressTest {
     }
 
     @Test
+    @Tag("long")
     void everyWaitEndsWithItsTimeWhileTheStoreIsPaused() throws Exception {
         List<FutureTask<Boolean>> queued = new ArrayList<>();
         Duration patience = Duration.ofSeconds(2);

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -314,6 +315,7 @@ class BackupsTest {
     }
 
     @Test
+    @Tag("long")
     void aClockThatIsSetBackDoesNotSuspendTheSchedule() throws Exception {
         Settings settings =
                 Settings.builder()

@@ -33,6 +33,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A watch that resumes gets the events of a live one, and reads little else.
@@ -163,6 +164,7 @@ class CatchingUpTest {
     }
 
     @Test
+    @Tag("long")
     void aConcurrentWriterTakesNoEventAway() {
         Seeds.each(
                 2,

@@ -39,6 +39,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,6 +69,7 @@ class WatchersTest {
     private volatile long last;
 
     @Test
+    @Tag("long")
     void everyWatcherHearsAllThatItWantsOrWhereItWasCutOff() {
         Seeds.each(3, this::run);
         assertTrue(cut.get() > 0, "the slow ones have to be cut off now and then");
@@ -75,6 +77,7 @@ class WatchersTest {
 
     /// A watch that starts while the dispatcher skips unwatched revisions must miss nothing.
     @Test
+    @Tag("long")
     void aWatchThatBeginsWhileTheHubGoesToSleepMissesNothing() {
         try (Concord concord = Concord.inMemory()) {
             Store store = concord.store();

@@ -74,6 +74,7 @@ class ClusterSecretsTest {
     }
 
     @Test
+    @Tag("long")
     void aDirectoryThatHadARealSecretRefusesAPlaceholder() {
         Concord.open(settings(0, "cluster.secret", REAL)).close();
         assertRefused("CLUSTER_SECRET", settings(0, "cluster.secret", PLACEHOLDER));

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,7 @@ class PortProtectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {INSECURE, SELF_SIGNED, PLACEHOLDER, REPLACING})
+    @Tag("long")
     void aForgottenWayOutDoesNotOpenAClosedMember(String mistake) throws IOException {
         Concord.open(settings()).close();
         Concord.open(settings(SECRET, INSECURE)).close();
@@ -96,6 +98,7 @@ class PortProtectionTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatHasOnlyEncryptedKeepsItsWayOut() {
         Concord.open(settings(SELF_SIGNED)).close();
         engine.check(settings(FAR, SELF_SIGNED, INSECURE));

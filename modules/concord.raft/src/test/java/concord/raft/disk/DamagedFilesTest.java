@@ -10,12 +10,14 @@ import concord.raft.LogOwner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whichever byte of a data directory's small files is damaged, the member opens with its data, or
 /// names the file and opens again once that is restored.
+@Tag("long")
 class DamagedFilesTest {
 
     @TempDir Path directory;

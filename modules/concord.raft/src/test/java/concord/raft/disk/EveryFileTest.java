@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Whatever happens to one file or to two, the member has all its writes, or says what to do. If
 /// the files still hold all writes, that advice keeps them.
+@Tag("long")
 class EveryFileTest {
 
     private static final Pattern MOVE = Pattern.compile("[Mm]ove (/.+) out of data.dir");
@@ -81,7 +82,6 @@ class EveryFileTest {
         whole = Directories.copy(data, directory.resolve("whole"));
     }
 
-    @Tag("long")
     @Timeout(300)
     @Test
     void everyFaultOfOneFile() throws IOException {
@@ -90,7 +90,6 @@ class EveryFileTest {
 
     /// `VerdictTest` judges all pairs. To start a member on each, give `-Dpairs=10000` and disable
     /// the timeouts.
-    @Tag("long")
     @Timeout(300)
     @Test
     void pairsOfFaults() throws IOException {

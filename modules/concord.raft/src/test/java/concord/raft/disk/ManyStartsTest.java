@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each start of a member begins a segment.
+@Tag("long")
 class ManyStartsTest {
 
     @TempDir Path directory;
@@ -25,7 +26,6 @@ class ManyStartsTest {
         openOften(1);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {0, 70})
     void alsoWithoutWritesAndWithOneAtEachStart(int writes) throws IOException {

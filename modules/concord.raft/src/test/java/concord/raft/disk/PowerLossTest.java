@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -71,6 +72,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("long")
     void anUnsyncedTailIsCut() throws IOException {
         recordSyncedIndex(VALUES - 2);
         try (Concord concord = member.open()) {

@@ -120,6 +120,7 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    @Tag("long")
     void aFollowerDeletesItsOwnOldBackups() {
         try (TestCluster cluster =
                 TestCluster.of(2)
@@ -219,6 +220,7 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    @Tag("long")
     void soDoesAStoreThatTheAutopilotHasStartedAboveTheBackups() {
         List<Backup> good = twoGoodBackups();
         Durable formed = withAutopilot(scheduled("empty"));
@@ -235,6 +237,7 @@ class ScheduledBackupsTest {
     }
 
     @Test
+    @Tag("long")
     void theStartOfTheAutopilotIsNoWriteThatPreventsARestore() {
         twoGoodBackups();
         Durable formed = withAutopilot(member("empty"));

@@ -93,6 +93,7 @@ class SecondOwnerTest {
     }
 
     @Test
+    @Tag("long")
     void aCopyByTheOwnerLetsNoProcessInAndOpensElsewhere() throws IOException {
         try (DataDirectory _ = open(directory)) {
             for (Path file : Durable.list(directory)) {

@@ -239,6 +239,7 @@ class PeerPortTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberWithAnotherSecretLearnsWhy() {
         var secret = new SharedSecret("test", List.of("another-secret-of-this-test"));
         try (Mirror mirror = new Mirror(true);

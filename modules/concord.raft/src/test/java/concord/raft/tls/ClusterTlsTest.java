@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class ClusterTlsTest {
     }
 
     @Test
+    @Tag("long")
     void anUntrustedMemberIsRefused() throws IOException {
         Authority authority = new Authority("ca");
         TestClusterPlan plan = TestCluster.of(1);

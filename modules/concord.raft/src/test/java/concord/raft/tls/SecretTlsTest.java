@@ -91,6 +91,7 @@ class SecretTlsTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberWithTheNextSecretJoinsAndRecoveryHearsIt() {
         Settings first = settings(0, Map.of("cluster.secret", OLD));
         Settings second =

@@ -23,6 +23,7 @@ import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +109,7 @@ class SnapshotFilesTest {
     /// Only the name tells where the log goes on, so a higher index would skip entries.
     @ParameterizedTest
     @ValueSource(ints = {-1, 1, 1000})
+    @Tag("long")
     void refusesASnapshotWithAWrongNameUntilItIsCorrected(int shift) throws IOException {
         SnapshotFiles.Found newest = SnapshotFiles.in(member.snapshots()).getFirst();
         String name =

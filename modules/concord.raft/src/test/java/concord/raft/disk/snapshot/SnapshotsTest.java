@@ -16,6 +16,7 @@ import concord.raft.config.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class SnapshotsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void theLogIsCutBehindASnapshotAndARestartHasEverything(LogOwner owner) {
         Durable member =
                 new Durable(directory, owner)

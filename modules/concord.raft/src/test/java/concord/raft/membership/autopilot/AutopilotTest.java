@@ -65,6 +65,7 @@ class AutopilotTest {
 
     /// Its name is the lowest, so it would be the first choice.
     @Test
+    @Tag("long")
     void anInstanceWithTheLearnerSettingIsNoFounderAndTakesNoVote() {
         try (Fleet fleet = new Fleet(directory).set("cluster.bootstrap-expect", "1")) {
             var learner = fleet.list("b").set("cluster.learner", "true").begin("a").getFirst();
@@ -94,6 +95,7 @@ class AutopilotTest {
     }
 
     @Test
+    @Tag("long")
     void membersJoinWhileTheirClockStandsStillAndALostOneIsReplacedWhenItMoves() {
         var clock = new ManualClock(Instant.EPOCH);
         try (Fleet fleet = new Fleet(directory).on(clock).set("cluster.replace-after", "1h")) {
@@ -273,6 +275,7 @@ class AutopilotTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatCannotStoreAConfigurationStops() throws IOException {
         try (Fleet fleet =
                 new Fleet(directory)

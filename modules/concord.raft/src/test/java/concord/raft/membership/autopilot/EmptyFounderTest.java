@@ -8,11 +8,13 @@ import concord.core.ConcordException;
 import concord.raft.Brakes;
 import concord.testkit.Await;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A candidate ignores the vote of an empty log, so no majority may depend on one.
+@Tag("long")
 class EmptyFounderTest {
 
     @Test

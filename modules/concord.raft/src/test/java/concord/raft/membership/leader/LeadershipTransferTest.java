@@ -12,10 +12,12 @@ import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Leadership is handed over only to a member that can take it.
+@Tag("long")
 final class LeadershipTransferTest {
 
     @TempDir Path directory;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Leaders that an election timeout would replace late, or never. The simulator has the variants.
 @Timeout(120)
+@Tag("long")
 class FaultyLeaderTest {
 
     private static final Value LARGE = Value.of("x".repeat(4096));
@@ -67,7 +68,6 @@ class FaultyLeaderTest {
     }
 
     @Test
-    @Tag("long")
     void aLeaderThatGetsNoLargePacketHandsOver() throws IOException {
         try (var cluster = RelayedCluster.start(directory, Map.of())) {
             Concord follower = cluster.follower();
@@ -80,7 +80,6 @@ class FaultyLeaderTest {
     }
 
     @Test
-    @Tag("long")
     void noMemberIsReadyWhileNoneCouldCommit() throws IOException {
         try (var cluster = RelayedCluster.start(directory, Map.of("raft.election-timeout", "2s"))) {
             Concord leader = cluster.leader();
@@ -104,7 +103,6 @@ class FaultyLeaderTest {
     /// One follower has no entry of the leader's term, so the election is left to the timeouts. The
     /// faulty member has the shortest of those, and the longest log.
     @Test
-    @Tag("long")
     void aLeaderThatHasSteppedDownLetsAnotherWin() throws IOException {
         try (var cluster =
                 RelayedCluster.start(
@@ -132,7 +130,6 @@ class FaultyLeaderTest {
 
     /// The leader sends the entry again and again, and each copy draws a receipt.
     @Test
-    @Tag("long")
     void aLeaderIsNotReadyWhileItRepeatsALargeEntry() throws Exception {
         try (var cluster = braked();
                 AutoCloseable _ = this::releaseBrakes) {
@@ -154,7 +151,6 @@ class FaultyLeaderTest {
     /// The leader commits over the connections that it has. A successor could open none to it, and
     /// so would depend on the member that hangs.
     @Test
-    @Tag("long")
     void aLeaderDoesNotYieldToAMajorityWithAMemberThatHangs() throws Exception {
         try (var cluster = braked();
                 AutoCloseable _ = this::releaseBrakes) {
@@ -178,7 +174,6 @@ class FaultyLeaderTest {
 
     /// The write ends before the first election timeout would.
     @Test
-    @Tag("long")
     void aDeadLeaderIsReplacedWithoutAnElectionTimeout() {
         try (TestCluster cluster =
                 TestCluster.of(3).electionTimeout(Duration.ofSeconds(8)).start(directory)) {

@@ -26,6 +26,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The test speaks for the successor. It stands for the three other members of a cluster of five,
 /// which can elect one without the leader and this follower.
 @Timeout(120)
+@Tag("long")
 class LateAppendTest {
 
     private final CompletableFuture<Void> stalled = new CompletableFuture<>();

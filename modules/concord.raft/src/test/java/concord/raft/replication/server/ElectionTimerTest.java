@@ -17,6 +17,7 @@ import org.apache.ratis.server.impl.ElectionTimer;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Ratis leaves the timer held after a chunk that it refuses. Once that is repaired, the follower
 /// gives up on a silent leader.
 @Timeout(60)
+@Tag("long")
 class ElectionTimerTest {
     private static final LogEntryProto VOTERS = entry(1, 0, "a", "b");
 
