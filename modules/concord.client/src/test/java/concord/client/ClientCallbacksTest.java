@@ -15,9 +15,11 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the contract for callbacks against the client.
+@Tag("long")
 class ClientCallbacksTest extends CallbackContract {
 
     private Concord concord;

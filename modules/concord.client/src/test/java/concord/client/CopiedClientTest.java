@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -109,6 +110,7 @@ class CopiedClientTest {
     }
 
     @Test
+    @Tag("long")
     void aProcessThatIsMerelyIdleHasNoBreak() {
         AtomicLong readings = new AtomicLong();
         InstantSource hurried = () -> Instant.ofEpochSecond(2 * readings.get());

@@ -168,6 +168,7 @@ class CutsTest {
 
     /// A large revision follows a delivered one or one that the watch does not want.
     @Test
+    @Tag("long")
     void aWatchGoesOnWhereItWasCut() {
         Store local = concord.store();
         try (Watcher watcher = client.store().watch(Watch.prefix("k"))) {
@@ -245,6 +246,7 @@ class CutsTest {
 
     /// Even if each poll is short.
     @Test
+    @Tag("long")
     void aWatchLeavesAServerThatNeverSpeaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
             proxies.other().drop(true);
@@ -258,6 +260,7 @@ class CutsTest {
     }
 
     @Test
+    @Tag("long")
     void aWatchThatWasInterruptedLeavesAServerThatNeverSpeaks() {
         try (Watcher watcher = quick().watch(Watch.key("key"))) {
             Thread.currentThread().interrupt();
@@ -311,6 +314,7 @@ class CutsTest {
     }
 
     @Test
+    @Tag("long")
     void aListIsCompleteOrRestarted() {
         Store store = client.store();
         for (int i = 0; i < 10; i++) {

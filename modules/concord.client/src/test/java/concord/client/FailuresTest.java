@@ -250,6 +250,7 @@ class FailuresTest {
 
     /// Nothing is sent before a connection is ready, so even a non-idempotent call can fail over.
     @Test
+    @Tag("long")
     void aServerThatNeverConnectsGivesWayToTheNext() throws Exception {
         Server other =
                 server(
@@ -434,6 +435,7 @@ class FailuresTest {
     }
 
     @Test
+    @Tag("long")
     void withoutAnyServerNothingWasWritten() {
         String nowhere = "http://127.0.0.1:" + FreePorts.find(1).getFirst();
         try (Client client = Client.builder(nowhere).timeout(Duration.ofSeconds(2)).connect()) {

@@ -83,6 +83,7 @@ class GoAwayTest {
 
     /// The member drains a refused connection for longer than the client waits to dial again.
     @Test
+    @Tag("long")
     void aRefusedClientGetsInOnceThereIsRoom() {
         try (Concord member = Concord.inMemory();
                 Served server = Served.over(member, Map.of("http.connections-max", "1"));
@@ -101,6 +102,7 @@ class GoAwayTest {
     /// These are all error codes of RFC 9113, and one that it does not define.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 99})
+    @Tag("long")
     void noErrorCodeEndsAWatch(int code) throws IOException {
         try (TwoProxies proxies = TwoProxies.to(Concord.inMemory());
                 Watcher watcher = proxies.client().store().watch(Watch.all())) {

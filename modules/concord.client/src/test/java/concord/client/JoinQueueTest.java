@@ -39,6 +39,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class JoinQueueTest extends OperationHook {
 
     /// The holder's key sorts behind more keys than the answer has room for.
     @Test
+    @Tag("long")
     void aQueueThatIsTooLongForTheAnswerIsReadWhole() {
         for (int i = 0; i < 150; i++) {
             member.store().put("locks/job/1/" + i, true);
@@ -163,6 +165,7 @@ class JoinQueueTest extends OperationHook {
     }
 
     @Test
+    @Tag("long")
     void aJoinThatIsNeverAnsweredIsUndone() {
         afterPut.set(() -> proxy.drop(true));
 

@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -211,6 +212,7 @@ class LateAttemptTest extends OperationHook {
     }
 
     @Test
+    @Tag("long")
     void neitherDoesItIfTheClientHasChangedItsSessionMeanwhile() throws InterruptedException {
         Store hurried = store.timeout(Duration.ofMillis(900));
         holdsNext.set(true);
@@ -226,6 +228,7 @@ class LateAttemptTest extends OperationHook {
     }
 
     @Test
+    @Tag("long")
     void aThreadWhoseWriteHasTimedOutGoesOnAfterAnEviction() {
         Store hurried = store.timeout(Duration.ofMillis(900));
         holdsNext.set(true);

@@ -62,6 +62,7 @@ class OneAddressTest {
     }
 
     @Test
+    @Tag("long")
     void aForgottenConnectionFailsNoAcquireAndNoRelease() {
         proxy.forget();
         Lock.Held held = lock.acquire(NEVER).orElseThrow();
@@ -118,6 +119,7 @@ class OneAddressTest {
     }
 
     @Test
+    @Tag("long")
     void anAcquireEndsWithItsTimeWhileTheServerIsPaused() {
         proxy.pause(true);
 
@@ -164,6 +166,7 @@ class OneAddressTest {
     }
 
     @Test
+    @Tag("long")
     void manyFailingCallersOpenFewConnections() {
         server.close();
         Store hurried = store.timeout(Duration.ofSeconds(1));

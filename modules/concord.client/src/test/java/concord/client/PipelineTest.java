@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -136,6 +137,7 @@ class PipelineTest implements Observer {
     }
 
     @Test
+    @Tag("long")
     void writesTimeOutBehindOneWithMoreTimeAndAreNeverSent() {
         var store = proxies.client().store();
         var patient = async.put("x", Value.of(1));
@@ -177,6 +179,7 @@ class PipelineTest implements Observer {
     }
 
     @Test
+    @Tag("long")
     void callbacksMayWriteWhileTheClientIsFull() {
         pause(false);
         var chains =

@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,7 @@ class RemoteBackupsTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeBackupComesToTheClientAndGoesBack() {
         fill(60);
         Backup made = backups.create(mine);

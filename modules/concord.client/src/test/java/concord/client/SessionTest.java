@@ -169,6 +169,7 @@ class SessionTest implements Observer {
     }
 
     @Test
+    @Tag("long")
     void aBurstOfLargeResultsLeavesRoomForTheNextResult() {
         burst(200, replacing(20_000));
         store.put("x", Value.of(1));
@@ -178,6 +179,7 @@ class SessionTest implements Observer {
     }
 
     @Test
+    @Tag("long")
     void largeResultsOfOneThreadDoNotSpreadOverTheLanesOfABurst() {
         burst(200, Put.of("x", Value.of(1)));
         for (int i = 0; i < 150; i++) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class TlsClientTest {
 
     /// The old certificates become untrusted, so a successful call proves the reload.
     @Test
+    @Tag("long")
     void connectionsThatAreMadeLaterSeeNewFiles() throws Exception {
         write(new Authority("Before", yesterday, tomorrow));
         Map<String, String> settings =

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class TokenRotationTest {
     }
 
     @Test
+    @Tag("long")
     void aLockOutlivesItsTokenAndPassesToItsWaiter() throws Exception {
         Duration ttl = Duration.ofSeconds(12);
         try (Client client = builder.tokenFile(mount()).connect()) {
@@ -99,6 +101,7 @@ class TokenRotationTest {
     }
 
     @Test
+    @Tag("long")
     void pipelinedWritesApplyOnceAndInOrderAndAWatchSeesEach() throws Exception {
         int writes = 600;
         try (Client client = builder.tokenFile(mount()).connect();
@@ -126,6 +129,7 @@ class TokenRotationTest {
     }
 
     @Test
+    @Tag("long")
     void aStreamGoesOn() throws IOException {
         int entries = 200;
         for (int i = 0; i < entries; i++) {

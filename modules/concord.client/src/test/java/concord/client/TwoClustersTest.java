@@ -23,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,7 @@ class TwoClustersTest {
     }
 
     @Test
+    @Tag("long")
     void anAddressThatLeadsToAnotherClusterExecutesNothing() {
         try (Client client = connect(proxy.address())) {
             long lease = client.store().leases().grant(PATIENCE).id();
@@ -155,6 +157,7 @@ class TwoClustersTest {
     }
 
     @Test
+    @Tag("long")
     void aRestartedClusterIsTheSame() {
         try (Client client = connect(proxy.address())) {
             client.store().put("key", Value.of(1));

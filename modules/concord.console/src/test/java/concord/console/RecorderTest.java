@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -33,6 +34,7 @@ class RecorderTest {
 
     @Test
     @Timeout(60)
+    @Tag("long")
     void countsEachOperationOnceAndIgnoresStatusPolls() throws Exception {
         try (Concord concord =
                 Concord.inMemory(Settings.defaults(), List.of(recorder), Surroundings.REAL)) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -122,6 +123,7 @@ class AuthTest {
     }
 
     @Test
+    @Tag("long")
     void accountsFillOneMebibyteAndDeletingOneMakesRoom() {
         logInWithAConcordToken();
         int framingBytes = 10; // of a role with a long name
@@ -143,6 +145,7 @@ class AuthTest {
     }
 
     @Test
+    @Tag("long")
     void aNewPasswordEndsTokensAndTheirWatches() {
         String old = etcd.token;
         Iterator<JsonNode> watch = etcd.stream("watch", "{'create_request':{'key':<a>}}");

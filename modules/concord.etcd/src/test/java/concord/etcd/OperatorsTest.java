@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What probes, runbooks and installers see.
@@ -38,6 +39,7 @@ class OperatorsTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusedWriteRaisesTheAlarmUntilKeysAreDeletedOrItIsDisarmed() {
         try (var etcd = new Served(SMALL)) {
             assertTrue(put(etcd, "larger than the store", 1_200_000).startsWith("429"));
@@ -134,6 +136,7 @@ class OperatorsTest {
     }
 
     @Test
+    @Tag("long")
     void theGatewayTakesATokenAsMetadata() {
         try (var etcd = new Served(Map.of())) {
             String root = "{'name':'root','password':'p'}";

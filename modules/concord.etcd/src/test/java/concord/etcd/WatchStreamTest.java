@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ class WatchStreamTest {
     @AutoClose private final Served etcd = new Served(Map.of());
 
     @Test
+    @Tag("long")
     void aProgressReportFollowsExactlyTheEventsUpToItsRevision() throws InterruptedException {
         int last = 5_000;
         Thread writer =
@@ -68,6 +70,7 @@ class WatchStreamTest {
     }
 
     @Test
+    @Tag("long")
     void aSlowClientLearnsOfACompactionInsteadOfMissingEvents() {
         Iterator<JsonNode> stream = etcd.stream("watch", "{'create_request':{'key':<a>}}");
         JsonNode response = stream.next();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Raft engine loads this module as a service and forms a cluster with it.
+@Tag("long")
 class MulticastClusterTest {
 
     private final List<Integer> ports = FreePorts.find(3);
@@ -62,7 +63,6 @@ class MulticastClusterTest {
     }
 
     @Test
-    @Tag("long")
     void aRecoveryHearsAMemberThatHasMoved() throws Exception {
         var opening =
                 CompletableFuture.supplyAsync(

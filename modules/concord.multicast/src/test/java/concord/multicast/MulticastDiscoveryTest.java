@@ -88,6 +88,7 @@ class MulticastDiscoveryTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatIsSilentIsForgottenAndFoundAgain() {
         try (Discovery one = open("n1", ONE, SECRET)) {
             try (Discovery two = open("n2", TWO, SECRET)) {
@@ -123,6 +124,7 @@ class MulticastDiscoveryTest {
     }
 
     @Test
+    @Tag("long")
     void datagramsThatAreDamagedDoNoHarm() throws IOException {
         long seed = Long.getLong("seed", new SplittableRandom().nextLong(1_000_000));
         System.out.println("Damaged datagrams begin with -Dseed=" + seed);
@@ -177,6 +179,7 @@ class MulticastDiscoveryTest {
     }
 
     @Test
+    @Tag("long")
     void aClosedDiscoveryIsSilentAndCanBeClosedAgain() {
         Discovery one = open("n1", ONE, SECRET);
         one.close();

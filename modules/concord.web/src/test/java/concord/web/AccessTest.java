@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -223,6 +224,7 @@ class AccessTest {
                 "POST|/roles|{\"name\":\"own\",\"grants\":[{\"permissions\":[\"admin\"],\"prefix\":\"\"}]}",
                 "DELETE|/roles/own|``",
             })
+    @Tag("long")
     void beyondItsGrantATokenDoesNothing(String method, String path, String body) throws Exception {
         long before = server.concord().status().revision();
         HttpResponse<String> answer = send(limited, method, path, body);
@@ -385,6 +387,7 @@ class AccessTest {
     }
 
     @Test
+    @Tag("long")
     void repeatedFailedLoginsAreThrottledAndOtherCallersAreNot() throws Exception {
         HttpResponse<String> last = get("ccd_wrong", "/status");
         for (int i = 0; i < 20; i++) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class BackupRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void aStreamedBackupIsNotKeptAndIsRestoredWhateverItsSize() throws Exception {
         byte[] file = large();
         Await.until("the file is gone", () -> filesNow().isEmpty());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class Base64AdvisoryTest {
     }
 
     @Test
+    @Tag("long")
     void anAffectedJvmAsksNoOtherMachineForACertificate() throws IOException {
         boolean isAffected = !Base64Advisory.isFixedIn(Runtime.version()) && hasAvx512();
 
@@ -117,6 +119,7 @@ class Base64AdvisoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-XX:-UseBASE64Intrinsics", "-XX:UseAVX=2"})
+    @Tag("long")
     void aJvmWithoutTheFaultyCodeOpensEveryPort(String option) throws IOException {
         assertEquals(List.of(), refusalsWith(option));
     }

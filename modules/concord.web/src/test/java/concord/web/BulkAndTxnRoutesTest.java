@@ -8,6 +8,7 @@ import concord.core.Value;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,7 @@ class BulkAndTxnRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void resultsTooLargeForOneAnswerAreRefused() throws Exception {
         List<String> keys = List.of("a", "b", "c", "d", "e");
         for (String key : keys) {

@@ -16,9 +16,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A watch over Server-Sent Events whose connection is cut again and again while others write.
+@Tag("long")
 class CutWatchTest {
 
     private static final int WRITES = 100_000;

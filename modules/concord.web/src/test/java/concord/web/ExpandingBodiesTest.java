@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A body of many tiny parts is refused before it is decoded into a multiple of its size.
@@ -35,6 +36,7 @@ class ExpandingBodiesTest {
     }
 
     @Test
+    @Tag("long")
     void theItemsOfAllListsCountTogether() throws Exception {
         String why = "more than 300000 items";
         String half = array("{'txn':{}}", 150_000);

@@ -192,6 +192,7 @@ class HttpEndpointTest {
 
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("long")
     void givesUpOnARequestThatDoesNotEnd() throws Exception {
         TestServer server = new TestServer();
         try (Wire wire = server.wire()) {

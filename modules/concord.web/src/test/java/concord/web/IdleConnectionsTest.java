@@ -12,6 +12,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Idle and slow connections.
@@ -51,12 +52,14 @@ class IdleConnectionsTest {
     }
 
     @Test
+    @Tag("long")
     void areClosedWhenTheHeadersOfARequestDoNotEnd() throws Exception {
         var timeouts = new HttpEndpoint.Timeouts(NEVER, SHORT, NEVER, OFTEN);
         assertCut(timeouts, "GET /api/v1/ HTTP/1.1\nHost: test\n", "X-More: 1\n");
     }
 
     @Test
+    @Tag("long")
     void areClosedWhenTheBodyOfARequestDoesNotEnd() throws Exception {
         var timeouts = new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN);
         assertCut(
@@ -66,12 +69,14 @@ class IdleConnectionsTest {
     }
 
     @Test
+    @Tag("long")
     void areClosedWhenABodyThatNoRouteReadsDoesNotEnd() throws Exception {
         var timeouts = new HttpEndpoint.Timeouts(NEVER, NEVER, SHORT, OFTEN);
         assertCut(timeouts, "GET /api/v1/ HTTP/1.1\nHost: test\nContent-Length: 1000000\n\n", "x");
     }
 
     @Test
+    @Tag("long")
     void areClosedWhenABodyThatNoRouteReadsDoesNotCome() throws Exception {
         Settings settings = Settings.builder().set(HttpEndpointProvider.PORT, 0).build();
         HttpEndpoint endpoint =

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -309,6 +310,7 @@ class KeyValueTest {
     }
 
     @Test
+    @Tag("long")
     void manyClientsAtOnceReadWhatTheyWrote() throws Exception {
         int clients = 16;
         long writes = 50;

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -131,6 +132,7 @@ class ListAndQueryRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void aLongListIsWholeAndCompressedWhenThatIsAskedFor() throws Exception {
         List<String> keys = IntStream.range(0, 20_000).mapToObj("key/%05d"::formatted).toList();
         keys.forEach(key -> store.put(key, Value.of(key)));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes as Server-Sent Events.
@@ -168,6 +169,7 @@ class WatchRoutesTest {
     }
 
     @Test
+    @Tag("long")
     void aWatchThatIsCutAgainAndAgainHearsAllOfItOnceAndInOrder() throws Exception {
         long seed = Long.getLong("seed", System.nanoTime());
         System.out.println("seed " + seed);

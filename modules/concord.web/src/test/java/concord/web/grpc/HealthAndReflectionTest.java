@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -65,6 +66,7 @@ class HealthAndReflectionTest {
     }
 
     @Test
+    @Tag("long")
     void idleWatchesGiveWayToANewOneAndNeverHoldUpACheck() throws Exception {
         Settings roomFor32 =
                 Settings.builder()

@@ -42,6 +42,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -403,6 +404,7 @@ class KvCallsTest {
     }
 
     @Test
+    @Tag("long")
     void aValueMayBeAsLargeAsTheLimitAndNoLarger() {
         int limit = 16 << 20;
         var large = KvGrpc.newBlockingStub(server.client()).withMaxInboundMessageSize(limit + 1000);

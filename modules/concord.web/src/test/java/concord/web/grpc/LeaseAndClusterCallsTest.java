@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -177,6 +178,7 @@ class LeaseAndClusterCallsTest {
     }
 
     @Test
+    @Tag("long")
     void membersAreChangedOnAnyMember() throws Exception {
         // Avoids spurious elections on a busy machine.
         Duration calm = Duration.ofSeconds(3);

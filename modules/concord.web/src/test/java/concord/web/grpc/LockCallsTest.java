@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -109,6 +110,7 @@ class LockCallsTest {
     }
 
     @Test
+    @Tag("long")
     void aHeartbeatTakesAndReleasesPartitions() {
         HeartbeatRequest beat =
                 HeartbeatRequest.newBuilder()

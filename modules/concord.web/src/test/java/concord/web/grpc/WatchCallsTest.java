@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -256,6 +257,7 @@ class WatchCallsTest {
     /// The 30 MB written while the client is not reading stay only in the history. The server
     /// buffers nothing, and the client no more than its window.
     @Test
+    @Tag("long")
     void aSlowReaderIsWaitedForAndMissesNothing() throws Exception {
         Received<WatchRequest, WatchResponse> received = Received.asked();
         WatchGrpc.newStub(server.client())

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -52,6 +53,7 @@ class CancelledCallsTest {
     }
 
     @Test
+    @Tag("long")
     void answeredCallsMayBeCancelledAllAtOnce() throws IOException {
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
             for (int i = 0; i < CALLS; i++) {

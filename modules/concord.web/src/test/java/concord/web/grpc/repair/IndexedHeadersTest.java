@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -101,6 +102,7 @@ class IndexedHeadersTest {
 
     /// Uses recurring names and values of all sizes.
     @Test
+    @Tag("long")
     void areWhatTheyWereHoweverMuchIsRemembered() throws IOException {
         long seed = Long.getLong("seed", System.nanoTime());
         IO.println("Random headers begin with -Dseed=" + seed);

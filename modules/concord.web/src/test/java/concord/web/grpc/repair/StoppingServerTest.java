@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -159,6 +160,7 @@ class StoppingServerTest {
 
     /// Repeated, because the error can overtake the thread that has sent the response.
     @Test
+    @Tag("long")
     void saysItOfAConnectionThatIsEndedForAnErrorToo() throws Exception {
         for (int connection = 0; connection < 200; connection++) {
             try (FrameClient client = new FrameClient(endpoint.address())) {

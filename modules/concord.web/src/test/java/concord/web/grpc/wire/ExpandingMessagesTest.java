@@ -18,6 +18,7 @@ import concord.proto.v1.TxnRequest;
 import concord.proto.v1.WatchGrpc;
 import concord.proto.v1.WatchRequest;
 import io.grpc.MethodDescriptor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A message of many tiny parts is refused before it is decoded into a multiple of its size.
@@ -43,6 +44,7 @@ class ExpandingMessagesTest {
     }
 
     @Test
+    @Tag("long")
     void theItemsOfAllListsCountTogether() {
         TxnRequest most = compares(300_000, Condition.getDefaultInstance());
 

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -78,6 +79,7 @@ class LateMessagesTest {
     }
 
     @Test
+    @Tag("long")
     void aRequestIsResetAndNotTakenForAShorterOne() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/api/v1/body", "content-type", "application/octet-stream");
@@ -89,6 +91,7 @@ class LateMessagesTest {
     }
 
     @Test
+    @Tag("long")
     void aBodyThatNoRouteReadsIsNotWaitedForWithoutEnd() throws Exception {
         try (FrameClient client = new FrameClient(endpoint.address())) {
             client.call(1, "/api/v1/unread", "content-type", "application/octet-stream");
