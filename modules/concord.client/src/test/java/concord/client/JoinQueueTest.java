@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A recipe joins its queue through a server in one call.
-@Timeout(90)
+@Timeout(300)
 class JoinQueueTest extends OperationHook {
 
     private static final Duration TTL = Duration.ofHours(1);

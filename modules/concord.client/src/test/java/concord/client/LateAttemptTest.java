@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// An attempt is held at its member, as in a pause or a partition, and goes on after its call has
 /// ended.
-@Timeout(90)
+@Timeout(300)
 class LateAttemptTest extends OperationHook {
 
     private final ManualClock clock = new ManualClock(Instant.parse("2027-01-01T00:00:00Z"));

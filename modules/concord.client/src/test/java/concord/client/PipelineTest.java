@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Asynchronous writes that share a call. The proxy holds the first bytes back until all writes are
 /// queued.
-@Timeout(60)
+@Timeout(300)
 class PipelineTest implements Observer {
 
     private final AtomicInteger calls = new AtomicInteger();

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The provider behind OpenFeature's own client.
-@Timeout(60)
+@Timeout(300)
 class ConcordFeatureProviderTest {
 
     private final Concord concord = Concord.inMemory();

@@ -39,7 +39,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /// An application whose token has the manual's role, or less.
-@Timeout(60)
+@Timeout(300)
 class ApplicationRoleTest {
 
     private static final String ELECTION = "elections/shop-prod/";

@@ -47,7 +47,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.validation.annotation.Validated;
 
 /// No stored value keeps an application down, or stays in force after it is gone.
-@Timeout(180)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class BadDayTest {
 

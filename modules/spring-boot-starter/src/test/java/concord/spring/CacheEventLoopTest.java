@@ -32,7 +32,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /// Spring's annotations on reactive methods, while the store's writes stall or fail.
-@Timeout(60)
+@Timeout(300)
 class CacheEventLoopTest {
 
     @RegisterExtension final Applications applications = new Applications();

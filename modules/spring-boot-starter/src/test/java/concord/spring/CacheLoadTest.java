@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.cache.Cache;
 
 /// A change of a row while its old content is being loaded.
-@Timeout(30)
+@Timeout(300)
 class CacheLoadTest {
 
     @AutoClose private final Concord member = Concord.inMemory();

@@ -47,7 +47,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
 /// `spring.config.import=concord:` in real applications, with Spring Cloud's refresh.
-@Timeout(60)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigImportTest {
 

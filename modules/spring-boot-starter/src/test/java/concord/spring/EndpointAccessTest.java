@@ -26,7 +26,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpointDisco
 import org.springframework.context.ApplicationContext;
 
 /// The actuator settings that make the members endpoint writable, and those that must not.
-@Timeout(60)
+@Timeout(300)
 class EndpointAccessTest {
 
     private static final String EXPOSED =

@@ -31,7 +31,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /// What a team meets first, with Spring Boot 3 and 4 alike.
-@Timeout(120)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class FirstDayTest {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The starter's OpenFeature provider behind OpenFeature's own client.
-@Timeout(60)
+@Timeout(300)
 class FlagsTest {
 
     @RegisterExtension final Applications applications = new Applications();

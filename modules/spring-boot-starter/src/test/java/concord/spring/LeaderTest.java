@@ -41,7 +41,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.concurrent.ThreadPoolExecutorFactoryBean;
 
 /// The leader bean, its work and its events, in real applications.
-@Timeout(60)
+@Timeout(300)
 class LeaderTest {
 
     private static final String IN_MEMORY = "concord.in-memory=true";

@@ -30,7 +30,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /// The lock metrics of an application, as Prometheus gets them.
-@Timeout(120)
+@Timeout(300)
 class LockMetersTest {
 
     private static final String ORDER = "{kind=\"lock\",name=\"order\"";

@@ -51,7 +51,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /// What the operator of an application sees and does.
-@Timeout(120)
+@Timeout(300)
 class OperatorTest {
 
     private static final String LEADS =

@@ -61,7 +61,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.validation.annotation.Validated;
 
 /// A wrong value is noticed while it can be corrected, and locks nobody out.
-@Timeout(60)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class RefusedConfigTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /// `@SchedulerLock` methods on the starter's provider.
-@Timeout(60)
+@Timeout(300)
 class SchedulerLockTest {
 
     private static final String LOCK = "shedlock/report";

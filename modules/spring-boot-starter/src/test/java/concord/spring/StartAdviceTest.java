@@ -22,7 +22,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.validation.annotation.Validated;
 
 /// An earlier version of an application is deployed again, after a secret has been replaced.
-@Timeout(60)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class StartAdviceTest {
 

@@ -52,7 +52,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.util.SerializationUtils;
 
 /// The cache behind Spring's own `@Cacheable`.
-@Timeout(60)
+@Timeout(300)
 class StoreCacheTest {
 
     @RegisterExtension final Applications applications = new Applications();

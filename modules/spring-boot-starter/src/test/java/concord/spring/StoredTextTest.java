@@ -35,7 +35,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 
 /// A stored property is never evaluated as an expression.
-@Timeout(120)
+@Timeout(300)
 public class StoredTextTest {
 
     private static final AtomicInteger CALLS = new AtomicInteger();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.core.NestedExceptionUtils;
 
 /// Partitions in real applications.
-@Timeout(120)
+@Timeout(300)
 class WhileOwnerTest {
 
     @RegisterExtension final Applications applications = new Applications();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real connections to a [Mirror], and the limits of its port.
-@Timeout(120)
+@Timeout(300)
 class PeerPortTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

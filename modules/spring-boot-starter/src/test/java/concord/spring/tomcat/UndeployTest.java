@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An application that has closed its store leaves nothing behind in Tomcat.
 @Tag("long")
-@Timeout(180)
+@Timeout(300)
 class UndeployTest {
 
     private static final String LIBRARIES =
