@@ -78,6 +78,8 @@ public final class Commands implements AutoCloseable {
         this.served = Served.over(member);
         this.directory = directory;
         environment.put("CONCORD_ENDPOINT", served.address());
+        // The first call loads gRPC, which can outlast the default.
+        environment.put("CONCORD_TIMEOUT", "1m");
     }
 
     public Concord member() {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.cli.shell.ExitCode;
+import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Value;
 import concord.core.auth.Token;
 import concord.core.recipe.Lock;
 import concord.testkit.Await;
+import concord.testkit.ManualClock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +60,11 @@ class GroupCommandsTest {
             assertTrue(json.startsWith("{\"servers\":[{\"endpoint\":\"http://127"), json);
             var half =
                     concord.run(
-                            "cluster", "status", "--endpoint", concord.address() + ",127.0.0.1:1");
+                            "cluster",
+                            "status",
+                            
+                            "--endpoint",
+                            concord.address() + ",127.0.0.1:1");
             assertTrue(half.failed().contains("http://127.0.0.1:1 refuses"), half.err());
             assertTrue(half.out().contains(concord.address()), half.out());
         }
@@ -129,11 +136,12 @@ class GroupCommandsTest {
 
     @Test
     void leasesReportTheirRemainingTimeAsJson() {
-        try (Commands concord = commands()) {
+        var stopped = new ManualClock(Instant.now());
+        try (Commands concord =
+                new Commands(
+                        directory, Concord.inMemory(Settings.defaults(), stopped.surroundings()))) {
             String granted = concord.run("lease", "grant", "10m", "-o", "json").ok();
-            assertTrue(
-                    granted.matches("\\{\"id\":\\d+,\"granted_ttl\":600,\"ttl\":(600|59\\d)}"),
-                    granted);
+            assertTrue(granted.matches("\\{\"id\":\\d+,\"granted_ttl\":600,\"ttl\":600}"), granted);
             String id = granted.replaceAll(".*\"id\":(\\d+).*", "$1");
             String kept = concord.run("lease", "keep-alive", id, "-o", "json").ok();
             assertTrue(kept.startsWith("{\"id\":" + id + ",\"granted_ttl\":600,\"ttl\":"), kept);

@@ -46,7 +46,7 @@ class ReleasedJsonTest {
         Settings settings =
                 Settings.parse(Map.of("node.id", "n1", "backup.dir", directory.toString()));
         member = Concord.inMemory(settings, clock.surroundings());
-        commands = new Commands(directory, member).with("CONCORD_TIMEOUT", "60s");
+        commands = new Commands(directory, member);
         member.store().put("a", Value.of(1));
     }
 

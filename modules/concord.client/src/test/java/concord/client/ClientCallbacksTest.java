@@ -30,7 +30,7 @@ class ClientCallbacksTest extends CallbackContract {
     void open() {
         concord = Concord.inMemory();
         server = Served.over(concord);
-        client = Client.builder(server.address()).timeout(Await.PATIENCE).connect();
+        client = Clients.patient(server.address()).connect();
     }
 
     @AfterEach

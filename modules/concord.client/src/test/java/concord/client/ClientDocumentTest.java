@@ -44,6 +44,10 @@ class ClientDocumentTest {
                     }
 
                     public static void main(String[] arguments) throws Exception {
+                        // The first call loads gRPC, which can outlast the examples' timeout.
+                        try (Client first = Client.builder(arguments[0]).timeout(Duration.ofMinutes(1)).connect()) {
+                            first.status();
+                        }
                         run(arguments[0], System.out);
                     }
                 }

@@ -6,7 +6,6 @@ import concord.checks.Served;
 import concord.core.Concord;
 import concord.core.Range;
 import concord.core.Value;
-import concord.testkit.Await;
 import org.junit.jupiter.api.Test;
 
 class CloseTest {
@@ -15,8 +14,7 @@ class CloseTest {
     void pendingWritesAreFinished() {
         try (Concord member = Concord.inMemory();
                 Served server = Served.over(member)) {
-            try (Client client =
-                    Client.builder(server.address()).timeout(Await.PATIENCE).connect()) {
+            try (Client client = Clients.patient(server.address()).connect()) {
                 client.status(); // the first connection of a JVM is slow
                 for (int i = 0; i < 100; i++) {
                     var _ = client.store().async().put("key/" + i, Value.of(i));

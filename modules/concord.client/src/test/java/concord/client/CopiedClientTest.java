@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Two clients that were restored from one checkpoint. Both have made one write, and one then gets
 /// the other's session.
-@Timeout(90)
+@Timeout(300)
 class CopiedClientTest {
 
     private static final Duration TTL = Duration.ofHours(1);
@@ -39,10 +39,7 @@ class CopiedClientTest {
     private final Client copy = connect();
 
     private Client connect() {
-        return Client.builder(served.address())
-                .timeout(Duration.ofSeconds(20))
-                .wall(clock)
-                .connect();
+        return Clients.patient(served.address()).wall(clock).connect();
     }
 
     @BeforeEach

@@ -44,10 +44,9 @@ class Ed25519Test {
         try (Concord concord = Concord.inMemory();
                 Served served = Served.over(concord, settings);
                 Client client =
-                        Client.builder(served.address())
+                        Clients.patient(served.address())
                                 .authority(ca)
                                 .certificate(pem, pem)
-                                .timeout(Duration.ofSeconds(30))
                                 .connect()) {
             assertEquals("n1", client.status().node());
         }

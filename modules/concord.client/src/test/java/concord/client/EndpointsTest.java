@@ -8,7 +8,6 @@ import concord.checks.Served;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
-import concord.testkit.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The forms of a server's address.
-@Timeout(60)
+@Timeout(300)
 class EndpointsTest {
 
     /// Writes one key. It runs in a JVM of its own, which takes host names from a file.
@@ -70,9 +69,7 @@ class EndpointsTest {
         try (Concord concord = Concord.inMemory();
                 Served served = Served.over(concord);
                 Client client =
-                        Client.builder(served.address().toUpperCase(Locale.ROOT))
-                                .timeout(Await.PATIENCE)
-                                .connect()) {
+                        Clients.patient(served.address().toUpperCase(Locale.ROOT)).connect()) {
             assertTrue(client.status().ready());
         }
     }

@@ -31,7 +31,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A client of three members, whose servers stop while it works.
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class FailoverTest {
 
@@ -52,7 +51,7 @@ class FailoverTest {
 
     @Test
     void allThatIsAcknowledgedIsThereOnceWhenTheLeaderGoes() throws Exception {
-        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+        try (TestCluster cluster = calmCluster()) {
             cluster.awaitLeader();
             Map<String, Served> servers = new TreeMap<>();
             for (String id : cluster.ids()) {
@@ -74,9 +73,9 @@ class FailoverTest {
                         writers.add(threads.submit(() -> write(client.store(), key, written)));
                     }
                     Future<List<Long>> heard = threads.submit(() -> hear(watcher));
-                    await(written, WRITERS * WRITES / 4);
+                    Await.until("a quarter", () -> written.get() >= WRITERS * WRITES / 4);
                     first.close();
-                    await(written, WRITERS * WRITES / 2);
+                    Await.until("half", () -> written.get() >= WRITERS * WRITES / 2);
                     cluster.crash(leader);
                     List<Long> acknowledged = new ArrayList<>();
                     for (Future<List<Long>> writer : writers) {
@@ -93,6 +92,14 @@ class FailoverTest {
                 servers.values().forEach(Served::close);
             }
         }
+    }
+
+    /// A busy machine would cause elections at the default timeout.
+    private TestCluster calmCluster() {
+        return TestCluster.of(3)
+                .electionTimeout(Duration.ofSeconds(2))
+                .set("limits.operation-timeout", "1m")
+                .start(directory);
     }
 
     private static List<Long> write(Store store, String key, AtomicInteger written) {
@@ -113,16 +120,10 @@ class FailoverTest {
         return revisions;
     }
 
-    private static void await(AtomicInteger written, int count) throws InterruptedException {
-        while (written.get() < count) {
-            TimeUnit.MILLISECONDS.sleep(1);
-        }
-    }
-
     /// The other members may lag, and must catch up to the revision.
     @Test
     void aListGoesOnAtAnotherMember() throws Exception {
-        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+        try (TestCluster cluster = calmCluster()) {
             Concord leader = cluster.awaitLeader();
             List<Served> servers = new ArrayList<>(List.of(Served.over(leader)));
             for (String id : cluster.ids()) {

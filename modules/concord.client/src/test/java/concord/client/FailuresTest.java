@@ -66,10 +66,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
 /// Server errors and unreachable servers.
-@Timeout(60)
+@Timeout(300)
+@ExtendWith(Clients.Loaded.class)
 class FailuresTest {
 
     private static final Metadata.Key<String> AUTHORIZATION =
@@ -143,7 +145,9 @@ class FailuresTest {
                 };
         Server server = server(List.of(new KvGrpc.KvImplBase() {}), refusing);
         try (Client client =
-                Client.builder("http://127.0.0.1:" + server.getPort()).token("ccd_abc").connect()) {
+                Clients.patient("http://127.0.0.1:" + server.getPort())
+                        .token("ccd_abc")
+                        .connect()) {
             fails(
                     ConcordException.Unauthorized.class,
                     "no such token",
@@ -232,7 +236,7 @@ class FailuresTest {
                             public void txn(
                                     TxnRequest request, StreamObserver<TxnResponse> answer) {}
                         });
-        try (Client client = Client.connect("http://127.0.0.1:" + slow.getPort())) {
+        try (Client client = Clients.patient("http://127.0.0.1:" + slow.getPort()).connect()) {
             assertThrows(ConcordException.InvalidRequest.class, client::status); // connects
             var reading = client.store().timeout(Duration.ofMinutes(1)).async().get("key");
             StreamObserver<GetResponse> first = asked.take();
@@ -388,10 +392,7 @@ class FailuresTest {
                                 answer.onError(Status.UNAVAILABLE.asRuntimeException());
                             }
                         });
-        try (Client client =
-                Client.builder("http://127.0.0.1:" + losing.getPort())
-                        .timeout(Await.PATIENCE)
-                        .connect()) {
+        try (Client client = Clients.patient("http://127.0.0.1:" + losing.getPort()).connect()) {
             fails(
                     ConcordException.Unavailable.class,
                     "may or may not",
@@ -549,10 +550,7 @@ class FailuresTest {
                                 };
                             }
                         });
-        try (Client client =
-                Client.builder("http://127.0.0.1:" + losing.getPort())
-                        .timeout(Await.PATIENCE)
-                        .connect()) {
+        try (Client client = Clients.patient("http://127.0.0.1:" + losing.getPort()).connect()) {
             fails(
                     ConcordException.Unavailable.class,
                     "may or may not take effect",

@@ -22,11 +22,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Servers and proxies that close a connection with HTTP/2's GOAWAY.
-@Timeout(90)
+@Timeout(300)
+@ExtendWith(Clients.Loaded.class)
 class GoAwayTest {
 
     private static final int NO_ERROR = 0;

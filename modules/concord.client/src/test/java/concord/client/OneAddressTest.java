@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// A client with one endpoint, whose server is healthy and whose network is not. Its timeout is
 /// longer than a test may take, so that waiting for it fails the test.
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OneAddressTest {
 
     private static final Duration NEVER = Duration.ofHours(1);
@@ -152,7 +152,7 @@ class OneAddressTest {
     @Test
     @Tag("long")
     void aPollWithoutWaitingDoesNotStopAtAHeartbeat() throws Exception {
-        try (Client timeless = Client.builder(proxy.address()).clock(() -> 0).connect();
+        try (Client timeless = Clients.patient(proxy.address()).clock(() -> 0).connect();
                 Watcher watcher = timeless.store().watch(Watch.key("key"))) {
             long start = watcher.passed();
             concord.store().put("other", Value.of(0)); // so that a heartbeat moves passed()

@@ -13,7 +13,6 @@ import concord.core.Settings;
 import concord.core.Store;
 import concord.core.spi.OperationKind;
 import concord.core.spi.Surroundings;
-import concord.testkit.Await;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +43,7 @@ class OwnWritesTest extends OperationHook {
 
     /// The first call loads gRPC, which takes longer than the default timeout on a busy machine.
     private static Client connect(Proxy proxy) {
-        return Client.builder(proxy.address()).timeout(Await.PATIENCE).connect();
+        return Clients.patient(proxy.address()).connect();
     }
 
     private Consistency levelOf(Runnable read) {

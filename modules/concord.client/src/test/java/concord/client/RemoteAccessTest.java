@@ -51,7 +51,7 @@ class RemoteAccessTest {
                 Served served = Served.over(member)) {
             String secret = member.access().tokens().create("app", List.of("editor")).secret();
             observer.action.complete(() -> member.access().tokens().revoke(secret));
-            try (Client app = Client.builder(served.address()).token(secret).connect()) {
+            try (Client app = Clients.patient(served.address()).token(secret).connect()) {
                 assertEquals(77, app.store().leases().grant(77, Duration.ofMinutes(1)).id());
                 assertThrows(ConcordException.Unauthorized.class, () -> app.store().get("a"));
             }
@@ -62,7 +62,7 @@ class RemoteAccessTest {
     void aConditionalPutOfARoleOverwritesNothingUnseen() {
         try (Concord member = Concord.inMemory();
                 Served served = Served.over(member);
-                Client admin = Client.builder(served.address()).connect()) {
+                Client admin = Clients.patient(served.address()).connect()) {
             var first = new AccessRole("r", List.of(Grant.onPrefix("a/", Permission.READ)));
             var second = new AccessRole("r", List.of(Grant.onAll(Permission.READ)));
             var roles = admin.roles();
@@ -86,7 +86,7 @@ class RemoteAccessTest {
         try (Concord member = Concord.inMemory(WITH_TOKENS);
                 Served served = Served.over(member)) {
             String root = member.access().tokens().create("root", List.of("admin")).secret();
-            try (Client admin = Client.builder(served.address()).token(root).connect()) {
+            try (Client admin = Clients.patient(served.address()).token(root).connect()) {
                 AccessRole role =
                         new AccessRole(
                                 "of-a",
@@ -103,7 +103,7 @@ class RemoteAccessTest {
                 assertEquals(Optional.of(issued.token()), admin.tokens().get(issued.token().id()));
                 assertEquals(member.access().tokens().list(), admin.tokens().list());
                 try (Client app =
-                        Client.builder(served.address()).token(issued.secret()).connect()) {
+                        Clients.patient(served.address()).token(issued.secret()).connect()) {
                     app.store().put("a/1", Value.of(1));
                     assertThrows(
                             ConcordException.Forbidden.class,

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups through the client.
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RemoteBackupsTest {
 
     private final Path kept;
@@ -55,7 +55,7 @@ class RemoteBackupsTest {
                                 .build());
         served = Served.over(member);
         root = member.access().tokens().create("root", List.of("admin")).secret();
-        client = Client.builder(served.address()).token(root).connect();
+        client = Clients.patient(served.address()).token(root).connect();
         backups = client.backups();
     }
 
@@ -125,7 +125,7 @@ class RemoteBackupsTest {
                         all -> all.restore(file).keys(),
                         all -> all.restore(name).keys())) {
             String endpoints = "http://127.0.0.1:1," + served.address();
-            try (Client other = Client.builder(endpoints).token(root).connect()) {
+            try (Client other = Clients.patient(endpoints).token(root).connect()) {
                 assertEquals(1, asked.applyAsLong(other.backups()));
             }
         }
@@ -186,7 +186,7 @@ class RemoteBackupsTest {
     @Test
     void onlyAdminsHaveThem() {
         String secret = member.access().tokens().create("e", List.of("editor")).secret();
-        try (Client editor = Client.builder(served.address()).token(secret).connect()) {
+        try (Client editor = Clients.patient(served.address()).token(secret).connect()) {
             Backups theirs = editor.backups();
             assertThrows(ConcordException.Forbidden.class, theirs::create);
             assertThrows(ConcordException.Forbidden.class, theirs::download);

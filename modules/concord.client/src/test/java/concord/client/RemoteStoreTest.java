@@ -4,7 +4,6 @@ import concord.checks.ManyCallersContract;
 import concord.checks.Served;
 import concord.core.Concord;
 import concord.core.Store;
-import concord.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -19,7 +18,7 @@ class RemoteStoreTest extends ManyCallersContract {
     void open() {
         concord = Concord.inMemory();
         server = Served.over(concord);
-        client = Client.builder(server.address()).timeout(Await.PATIENCE).connect();
+        client = Clients.patient(server.address()).connect();
     }
 
     @AfterEach

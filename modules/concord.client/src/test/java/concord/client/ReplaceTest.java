@@ -7,7 +7,6 @@ import concord.checks.Served;
 import concord.core.Concord;
 import concord.core.Member;
 import concord.core.Settings;
-import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
@@ -52,8 +51,7 @@ class ReplaceTest {
             leader.store().put("first", true);
             long before = leader.status().commitIndex();
             try (Served served = Served.over(leader);
-                    Client client =
-                            Client.builder(served.address()).timeout(Await.PATIENCE).connect()) {
+                    Client client = Clients.patient(served.address()).connect()) {
                 client.cluster().replace(dead, "n4", address);
                 try (Concord _ = opening.join()) {
                     assertEquals(

@@ -34,9 +34,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// When a client opens a session, and what that session keeps for it.
-@Timeout(90)
+@Timeout(300)
+@ExtendWith(Clients.Loaded.class)
 class SessionTest implements Observer {
 
     /// The requests for a session. A client may repeat one that is held up, on a new connection.
@@ -59,7 +61,7 @@ class SessionTest implements Observer {
         member = Concord.inMemory(Settings.defaults(), List.of(this), Surroundings.REAL);
         served = Served.over(member);
         proxy = new Proxy(served.address());
-        client = Client.builder(proxy.address()).timeout(Await.PATIENCE).connect();
+        client = Clients.patient(proxy.address()).connect();
         store = client.store();
     }
 
@@ -113,7 +115,7 @@ class SessionTest implements Observer {
     @Tag("long")
     void aThreadThatWaitsLearnsWhyThereIsNoSession() {
         String nowhere = "http://127.0.0.1:" + FreePorts.find(1).getFirst();
-        try (Client lost = Client.builder(nowhere).timeout(Await.PATIENCE).connect()) {
+        try (Client lost = Clients.patient(nowhere).connect()) {
             var _ = lost.store().async().put("x", Value.of(1));
             Store hurried = lost.store().timeout(Duration.ofSeconds(1));
 

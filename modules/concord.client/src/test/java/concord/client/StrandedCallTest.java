@@ -44,7 +44,7 @@ class StrandedCallTest implements Observer {
         try (Concord concord =
                         Concord.inMemory(Settings.defaults(), List.of(this), Surroundings.REAL);
                 Served server = Served.over(concord);
-                Client client = Client.connect(server.address())) {
+                Client client = Clients.patient(server.address()).connect()) {
             client.store().put("key", Value.of(1));
             isStuck = true;
             var patient = client.store().timeout(Duration.ofSeconds(10)).async().get("key");

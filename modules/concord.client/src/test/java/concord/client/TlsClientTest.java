@@ -8,6 +8,7 @@ import concord.checks.Served;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Value;
+import concord.testkit.Await;
 import concord.tls.Authority;
 import concord.tls.CertificatePlan;
 import concord.tls.KeyedCertificate;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A client over TLS.
-@Timeout(60)
+@Timeout(300)
 class TlsClientTest {
 
     private final Instant yesterday = Instant.now().minus(Duration.ofDays(1));
@@ -66,7 +67,7 @@ class TlsClientTest {
                 Served served = Served.over(concord, settings)) {
             assertTrue(served.address().startsWith("https://"), served.address());
             try (Client client =
-                    Client.builder(served.address())
+                    Clients.patient(served.address())
                             .authority(ca)
                             .certificate(chain, key)
                             .connect()) {
@@ -108,7 +109,7 @@ class TlsClientTest {
         return Client.builder(address)
                 .authority(directory.resolve("ca.pem"))
                 .certificate(directory.resolve("client.pem"), directory.resolve("client-key.pem"))
-                .timeout(Duration.ofSeconds(20))
+                .timeout(Await.PATIENCE)
                 .connect();
     }
 

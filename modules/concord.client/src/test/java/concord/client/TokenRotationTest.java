@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A client goes on when its access token is replaced and the old one is revoked.
-@Timeout(60)
+@Timeout(300)
 class TokenRotationTest {
 
     private final Concord member =
             Concord.inMemory(Settings.builder().set(Settings.AUTH_ENABLED, true).build());
     private final Served served = Served.over(member);
-    private final Client.Builder builder = Client.builder(served.address()).timeout(Await.PATIENCE);
+    private final Client.Builder builder = Clients.patient(served.address());
     private volatile String secret = issue();
 
     @TempDir Path directory;

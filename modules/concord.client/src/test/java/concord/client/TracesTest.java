@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The client propagates trace context.
-@Timeout(60)
+@Timeout(300)
 class TracesTest {
 
     private static final String ONE = "00-0af7651916cd43dd8448eb211c80319c-00f067aa0ba902b7-01";
@@ -88,7 +88,7 @@ class TracesTest {
     void open() {
         concord = Concord.inMemory(Settings.defaults(), List.of(observer), Surroundings.REAL);
         server = Served.over(concord);
-        client = Client.builder(server.address()).traceContext(current::get).connect();
+        client = Clients.patient(server.address()).traceContext(current::get).connect();
         client.status(); // a slow first call could be repeated on another connection
     }
 

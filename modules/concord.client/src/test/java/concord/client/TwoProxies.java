@@ -3,7 +3,6 @@ package concord.client;
 import concord.checks.Served;
 import concord.core.Concord;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 
 /// A client that reaches one server through two proxies.
@@ -24,11 +23,7 @@ record TwoProxies(Concord concord, Served server, Proxy one, Proxy other, Client
     static TwoProxies to(Concord concord, Served server, InstantSource wall) throws IOException {
         Proxy one = new Proxy(server.address());
         Proxy other = new Proxy(server.address());
-        Client client =
-                Client.builder(one.address() + "," + other.address())
-                        .timeout(Duration.ofSeconds(20))
-                        .wall(wall)
-                        .connect();
+        Client client = Clients.patient(one.address() + "," + other.address()).wall(wall).connect();
         return new TwoProxies(concord, server, one, other, client);
     }
 

@@ -126,7 +126,11 @@ class AotTest {
                     run(
                             1,
                             "java",
-                            List.of(aot, shop, "--" + Applications.client(applications.server())));
+                            List.of(
+                                    aot,
+                                    shop,
+                                    "--concord.client.endpoints="
+                                            + applications.server().serve().getFirst()));
             assertTrue(said.contains("AOT processing has chosen an embedded member"), said);
         } else {
             assertTrue(run(0, "java", List.of(aot, shop)).contains("At the start: red"));

@@ -95,9 +95,10 @@ final class Applications implements AfterEachCallback {
         return servers.getLast();
     }
 
-    /// Starts to serve, and returns the property of a client.
+    /// Starts to serve, and returns the properties of a client. Its first call loads gRPC, which
+    /// can outlast the default timeout.
     static String client(Concord server) {
-        return "concord.client.endpoints=" + server.serve().getFirst();
+        return "concord.client.timeout=1m concord.client.endpoints=" + server.serve().getFirst();
     }
 
     @Override

@@ -4,9 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.spi.MemberDiscovery;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import concord.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,7 +17,7 @@ class DiscoveryBeanTest {
 
     /// The member finds nobody and gives up, which is quicker than forming a cluster.
     @Test
-    void theMemberAsksTheApplicationsBean(@TempDir Path directory) throws IOException {
+    void theMemberAsksTheApplicationsBean(@TempDir Path directory) {
         AtomicBoolean isAsked = new AtomicBoolean();
         MemberDiscovery bean =
                 () -> {
@@ -32,7 +30,7 @@ class DiscoveryBeanTest {
                 .withPropertyValues(
                         "concord.data.dir=" + directory,
                         "concord.raft.host=127.0.0.1",
-                        "concord.raft.port=" + freePort(),
+                        "concord.raft.port=" + FreePorts.find(1).getFirst(),
                         "concord.cluster.autopilot=true",
                         "concord.cluster.discovery=custom",
                         "concord.cluster.bootstrap-expect=2",
@@ -42,11 +40,5 @@ class DiscoveryBeanTest {
                     assertTrue(why.contains("cluster.open-timeout"), why);
                 });
         assertTrue(isAsked.get());
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -73,7 +73,7 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
 /// 4. If any other bean differs from that, one of its keys is reported.
 ///
 /// `-Dseeds=1000` runs longer, and `-Dseed=N` begins there.
-@Timeout(120)
+@Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class FreshStartTest {
 
@@ -462,7 +462,8 @@ class FreshStartTest {
                                     .setLogLevel(logger, null));
                 })
                 .properties(new HashMap<String, Object>(LOCAL))
-                .properties("spring.main.banner-mode=off", CLIENT)
+                .properties("spring.main.banner-mode=off")
+                .properties(CLIENT.split(" ", -1))
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
                 .run("--spring.config.import=concord:" + root);

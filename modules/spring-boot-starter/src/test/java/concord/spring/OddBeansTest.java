@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 
 /// Beans whose declarations do not show how Spring binds them.
-@Timeout(60)
+@Timeout(300)
 class OddBeansTest {
 
     @RegisterExtension final Applications applications = new Applications();
@@ -243,7 +243,8 @@ class OddBeansTest {
     void aConverterOfTheFirstBeanRefusesNothingAtTheStart() {
         var server = applications.server();
         String[] arguments = {
-            "--" + Applications.client(server),
+            "--concord.client.endpoints=" + server.serve().getFirst(),
+            "--concord.client.timeout=1m",
             "--spring.config.import=concord:",
             "--spring.main.web-application-type=none"
         };

@@ -1,8 +1,10 @@
 package concord.spring;
 
+import concord.client.Client;
 import concord.core.Concord;
 import concord.core.Settings;
 import concord.core.Store;
+import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,7 +19,11 @@ final class RestartingServer implements AutoCloseable {
     RestartingServer(Path directory) {
         settings = Settings.parse(Map.of("data.dir", "" + directory, "http.port", "" + port));
         member = Concord.open(settings);
-        member.serve();
+        // The first call loads gRPC, which can outlast the timeout of client().
+        try (Client first =
+                Client.builder(member.serve().getFirst()).timeout(Await.PATIENCE).connect()) {
+            first.status();
+        }
     }
 
     /// The properties of a client that soon gives up.

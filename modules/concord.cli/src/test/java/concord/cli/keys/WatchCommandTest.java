@@ -17,6 +17,9 @@ class WatchCommandTest {
     @Test
     void anOutageIsReportedAndFailsAWatchThatEndsDuringIt(@TempDir Path directory) {
         try (Commands concord = new Commands(directory, Settings.defaults())) {
+            concord.run("lease", "list")
+                    .ok(); // loads gRPC, which would use up the time of the watch
+            concord.with("CONCORD_TIMEOUT", "5s");
             var watch = CompletableFuture.supplyAsync(() -> concord.run("watch", "--for", "8s"));
             Await.until("the watch", () -> concord.member().spi().vitals().watchers() > 0);
             concord.member().close();
