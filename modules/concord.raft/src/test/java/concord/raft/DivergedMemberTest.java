@@ -29,7 +29,11 @@ class DivergedMemberTest {
     @ParameterizedTest(name = "{0} differs, and n1 leads")
     @ValueSource(strings = {"n1", "n2"})
     void itStaysStoppedAndAllMembersTell(String odd) {
-        try (Engines engines = new Engines(directory, 3, Map.of())) {
+        try (Engines engines =
+                new Engines(
+                        directory,
+                        3,
+                        Map.of("n1", Calm.SETTINGS, "n2", Calm.SETTINGS, "n3", Calm.SETTINGS))) {
             engines.open(
                     Map.of(
                             "n1",

@@ -9,6 +9,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Entry;
+import concord.core.Put;
 import concord.core.Range;
 import concord.core.Settings;
 import concord.core.Store;
@@ -20,11 +21,14 @@ import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no signal that freezes a process")
 class FullFollowerTest {
     private static final int VALUE_BYTES = 20_000;
+
+    /// The values that share a sync.
+    private static final int AT_ONCE = 10;
 
     @TempDir Path directory;
 
@@ -75,9 +82,12 @@ class FullFollowerTest {
 
             String pid = store.get("pid").orElseThrow().value().toString();
             signal("-STOP", pid);
-            for (int i = 0; i < 4 * keys; i++) {
-                String key = "k" + i % keys;
-                Await.until("room in the history", () -> put(store, key));
+            for (List<String> some :
+                    IntStream.range(0, 4 * keys)
+                            .mapToObj(i -> "k" + i % keys)
+                            .gather(Gatherers.windowFixed(AT_ONCE))
+                            .toList()) {
+                Await.until("room in the history", () -> put(store, some));
             }
             store.put("done", Value.of(1));
             signal("-CONT", pid);
@@ -93,8 +103,8 @@ class FullFollowerTest {
     /// Fills the store to within a few values of its limit.
     private int fill(Store store) {
         int keys = 0;
-        while (put(store, "k" + keys)) {
-            keys++;
+        while (put(store, IntStream.range(keys, keys + AT_ONCE).mapToObj(i -> "k" + i).toList())) {
+            keys += AT_ONCE;
         }
         for (int i = 0; i < 20; i++) {
             store.delete("k" + --keys);
@@ -102,11 +112,15 @@ class FullFollowerTest {
         return keys;
     }
 
-    private boolean put(Store store, String key) {
+    private Put noise(String key) {
         byte[] noise = new byte[VALUE_BYTES];
         random.nextBytes(noise);
+        return Put.of(key, Value.raw(noise));
+    }
+
+    private boolean put(Store store, List<String> keys) {
         try {
-            store.put(key, Value.raw(noise));
+            var _ = store.bulk(keys.stream().map(this::noise).toList());
             return true;
         } catch (ConcordException.Overloaded e) {
             return false;
@@ -126,6 +140,7 @@ class FullFollowerTest {
                         .set(Settings.NODE_ID, id)
                         .set(ClusterSettings.MEMBERS, members)
                         .set(ClusterSettings.PORT, Integer.parseInt(port))
+                        .set(ClusterSettings.ELECTION_TIMEOUT, Duration.ofSeconds(2))
                         .set(ClusterSettings.OPEN_TIMEOUT, Await.PATIENCE)
                         .set(RaftSettings.SNAPSHOT_LOG_BYTES, 16L << 20)
                         .build());

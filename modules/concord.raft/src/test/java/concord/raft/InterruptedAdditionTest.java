@@ -10,43 +10,31 @@ import concord.core.Value;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// The leader's messages to a member that it adds are lost.
 @Tag("long")
 @Timeout(120)
-@Isolated("Ratis' injection points are static")
 class InterruptedAdditionTest {
-
-    private static final String APPEND = "RaftServerImpl.appendEntries";
 
     /// Otherwise a former leader could take it for an earlier member of its name, and commit with
     /// it.
     @Test
     void theNewMemberBeginsInTheTermOfItsInvitation(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(1).start(directory);
-                Newcomer added = Newcomer.of(cluster, "n4", directory, Map.of())) {
+        try (TestCluster cluster = Calm.cluster(1).start(directory);
+                Newcomer added = Newcomer.of(cluster, "n4", directory, Calm.SETTINGS)) {
             Concord leader = cluster.awaitLeader();
-            CodeInjectionForTesting.put(
-                    APPEND,
-                    (_, _, _) -> {
-                        throw new IllegalStateException("the test loses this message");
-                    });
+            var losses = new LostAppends(leader, (_, _) -> true);
             var addition =
                     CompletableFuture.runAsync(
                             () -> leader.cluster().add("n4", added.address()),
                             Thread.ofPlatform()::start);
-            try {
+            try (losses) {
                 assertEquals(leader.status().term(), added.member().status().term());
-            } finally {
-                CodeInjectionForTesting.remove(APPEND);
             }
             addition.join();
         }
@@ -54,8 +42,8 @@ class InterruptedAdditionTest {
 
     @Test
     void otherChangesGoOnWhileTheNewMemberCatchesUp(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(3).start(directory);
-                Newcomer added = Newcomer.of(cluster, "n4", directory, Map.of())) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory);
+                Newcomer added = Newcomer.of(cluster, "n4", directory, Calm.SETTINGS)) {
             Concord leader = cluster.awaitLeader();
             String other =
                     cluster.ids().stream()
@@ -63,25 +51,23 @@ class InterruptedAdditionTest {
                             .findFirst()
                             .orElseThrow();
             CompletableFuture<Boolean> called = new CompletableFuture<>();
-            CodeInjectionForTesting.put(
-                    APPEND,
-                    (to, _, _) -> {
-                        if (to.toString().equals("n4")) {
-                            called.complete(true);
-                            throw new IllegalStateException("the test loses this message");
-                        }
-                        return false;
-                    });
+            var losses =
+                    new LostAppends(
+                            leader,
+                            (to, _) -> {
+                                if (to.equals("n4")) {
+                                    called.complete(true);
+                                }
+                                return to.equals("n4");
+                            });
             var addition =
                     CompletableFuture.runAsync(
                             () -> leader.cluster().add("n4", added.address()),
                             Thread.ofPlatform()::start);
-            try {
+            try (losses) {
                 called.join();
                 leader.cluster().remove(other);
                 assertFalse(addition.isDone());
-            } finally {
-                CodeInjectionForTesting.remove(APPEND);
             }
             addition.join();
             assertEquals(3, leader.quorum().voters().size());
@@ -90,26 +76,26 @@ class InterruptedAdditionTest {
 
     @Test
     void theNewMemberGivesTheVoteThatTheMajorityNeeds(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(3).start(directory);
-                Newcomer added = Newcomer.of(cluster, "n4", directory, Map.of())) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory);
+                Newcomer added = Newcomer.of(cluster, "n4", directory, Calm.SETTINGS)) {
             cluster.stop("n3");
             Concord leader = cluster.awaitLeader();
             String id = leader.status().node();
-            CodeInjectionForTesting.put(
-                    APPEND,
-                    (to, _, _) -> {
-                        if (to.toString().equals("n4") && leader.quorum().voters().contains("n4")) {
-                            // Heartbeats do not pass Ratis, and would keep the leader in office.
-                            cluster.network().isolate(id);
-                            throw new IllegalStateException("the test loses this message");
-                        }
-                        return false;
-                    });
-            try {
+            var losses =
+                    new LostAppends(
+                            leader,
+                            (to, _) -> {
+                                if (to.equals("n4") && leader.quorum().voters().contains("n4")) {
+                                    // Heartbeats do not pass Ratis, and would keep the leader in
+                                    // office.
+                                    cluster.network().isolate(id);
+                                    return true;
+                                }
+                                return false;
+                            });
+            try (losses) {
                 assertThrows(
                         ConcordException.class, () -> leader.cluster().add("n4", added.address()));
-            } finally {
-                CodeInjectionForTesting.remove(APPEND);
             }
             cluster.network().heal();
 

@@ -13,37 +13,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /// A new leader completes a removal that its predecessor started.
 @Tag("long")
 @Timeout(180)
-@Isolated("Ratis' injection points are static")
 class InterruptedRemovalTest {
-
-    private static final String APPEND = "RaftServerImpl.appendEntries";
-    private static final String VOTE = "RaftServerImpl.requestVote";
-
-    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     @TempDir Path directory;
 
     /// The remaining member receives the first half of the removal, but its reply is lost.
     @Test
     void aMemberWhoseRemovalAnotherLeaderFinishesCanBeAddedAgain() {
-        try (TestCluster cluster =
-                TestCluster.of(3).electionTimeout(ELECTION_TIMEOUT).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory)) {
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
             String stays = ClusterFaultsTest.follower(cluster);
             String goes =
@@ -81,8 +71,7 @@ class InterruptedRemovalTest {
     /// The old majority includes the member that leaves, so it must stay until the end.
     @Test
     void aMemberThatIsBeingRemovedStillVotes() {
-        try (TestCluster cluster =
-                TestCluster.of(2).electionTimeout(ELECTION_TIMEOUT).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(2).start(directory)) {
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
             String goes = ClusterFaultsTest.follower(cluster);
             settle(cluster);
@@ -97,81 +86,43 @@ class InterruptedRemovalTest {
         }
     }
 
-    /// If it alone had that entry, it could neither stand nor vote for a shorter log.
-    @Test
-    void aLeavingLeaderDoesNotWriteTheEntryThatRemovesIt() {
-        try (TestCluster cluster =
-                TestCluster.of(2).electionTimeout(ELECTION_TIMEOUT).start(directory)) {
-            String stays = ClusterFaultsTest.id(cluster.awaitLeader());
-            String goes = ClusterFaultsTest.follower(cluster);
-            settle(cluster);
-            var _ = interruptRemoval(cluster, stays, goes, goes);
-            long committed = cluster.member(stays).status().commitIndex();
-            CodeInjectionForTesting.put(VOTE, (_, from, _) -> lose(from.toString().equals(stays)));
-            CodeInjectionForTesting.put(
-                    APPEND, (_, _, arguments) -> lose(hasConfiguration(arguments, false)));
-            try {
-                Durable.await(() -> cluster.member(stays).status().role() != Role.LEADER);
-                cluster.network().heal();
-                Durable.await(() -> cluster.member(goes).status().appliedIndex() > committed);
-                cluster.stop(goes);
-                cluster.restart(goes);
-            } finally {
-                CodeInjectionForTesting.remove(APPEND);
-                CodeInjectionForTesting.remove(VOTE);
-            }
-
-            cluster.member(stays).store().timeout(Duration.ofSeconds(30)).put("key", Value.of(1));
-        }
-    }
-
     /// A new cluster writes an entry of its own, which must not be taken for the removal.
-    private static void settle(TestCluster cluster) {
+    static void settle(TestCluster cluster) {
         cluster.awaitLeader().store().timeout(Await.PATIENCE).put("first", Value.of(1));
         cluster.awaitApplied();
     }
 
-    private static boolean lose(boolean does) {
-        if (does) {
-            throw new IllegalStateException("the test loses this message");
-        }
-        return false;
-    }
-
     /// Starts a removal, and cuts off a follower's replies as the first half reaches it. Returns
     /// once the follower has logged that.
-    private static Thread interruptRemoval(
+    static Thread interruptRemoval(
             TestCluster cluster, String leader, String goes, String follower) {
         Path group = Durable.list(cluster.directory(follower).resolve("raft")).getFirst();
         Path log = Durable.only(group.resolve("current"), "log_inprogress_");
         var before = new CompletableFuture<byte[]>();
-        CodeInjectionForTesting.put(
-                APPEND,
-                (to, _, arguments) -> {
-                    if (to.toString().equals(follower) && hasConfiguration(arguments, true)) {
-                        cluster.network().cut(follower, leader);
-                        before.complete(read(log));
-                    }
-                    return false;
-                });
-        try {
+        var watching =
+                new LostAppends(
+                        cluster.member(leader),
+                        (to, append) -> {
+                            if (to.equals(follower) && hasConfiguration(append, true)) {
+                                cluster.network().cut(follower, leader);
+                                before.complete(read(log));
+                            }
+                            return false;
+                        });
+        try (watching) {
             Cluster members = cluster.member(leader).cluster();
             Thread removal = Thread.startVirtualThread(() -> remove(members, goes));
             Await.until(
                     "the removal is logged",
                     () -> before.isDone() && !Arrays.equals(before.join(), read(log)));
             return removal;
-        } finally {
-            CodeInjectionForTesting.remove(APPEND);
         }
     }
 
-    private static boolean hasConfiguration(Object[] append, boolean isJoint) {
-        return ((AppendEntriesRequestProto) append[1])
-                .getEntriesList().stream()
-                        .filter(it -> it.hasConfigurationEntry())
-                        .anyMatch(it ->
-                                (it.getConfigurationEntry().getOldPeersCount() > 0) == isJoint);
+    static boolean hasConfiguration(AppendEntriesRequestProto append, boolean isJoint) {
+        return append.getEntriesList().stream()
+                .filter(it -> it.hasConfigurationEntry())
+                .anyMatch(it -> (it.getConfigurationEntry().getOldPeersCount() > 0) == isJoint);
     }
 
     private static byte[] read(Path file) {

@@ -13,10 +13,8 @@ import concord.raft.disk.log.Segments;
 import concord.testkit.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,17 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class KeptMajorityTest {
 
-    /// Keeps a busy machine from causing an election during a call.
-    private static final Duration CALM = Duration.ofSeconds(2);
-
-    private static final Map<String, String> CALMLY = Map.of("raft.election-timeout", "2s");
-
     @TempDir Path directory;
 
     /// The leader has heard from the dead member only a moment ago.
     @Test
     void whileOneOfThreeIsDownOnlyThatOneCanBeRemoved() {
-        try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory)) {
             Concord leader = cluster.awaitLeader();
             List<String> followers = followers(cluster);
             String dead = followers.getFirst();
@@ -65,8 +58,8 @@ class KeptMajorityTest {
     @Test
     void aDeadMemberIsReplacedInOneChange() throws IOException {
         String leader;
-        try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory);
-                Newcomer fourth = Newcomer.of(cluster, "n4", directory, CALMLY)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory);
+                Newcomer fourth = Newcomer.of(cluster, "n4", directory, Calm.SETTINGS)) {
             leader = ClusterFaultsTest.id(cluster.awaitLeader());
             List<String> followers = followers(cluster);
             cluster.crash(followers.getFirst());
@@ -85,8 +78,8 @@ class KeptMajorityTest {
 
     @Test
     void theOnlyMemberIsReplacedToo() {
-        try (TestCluster cluster = TestCluster.of(1).electionTimeout(CALM).start(directory);
-                Newcomer second = Newcomer.of(cluster, "n2", directory, CALMLY)) {
+        try (TestCluster cluster = Calm.cluster(1).start(directory);
+                Newcomer second = Newcomer.of(cluster, "n2", directory, Calm.SETTINGS)) {
             cluster.awaitLeader().store().put("key", Value.of(1));
             cluster.member("n1").cluster().replace("n1", "n2", second.address());
             assertEquals(List.of("n2"), ids(second.member().cluster()));
@@ -96,8 +89,8 @@ class KeptMajorityTest {
 
     @Test
     void theLeaderIsReplacedWhileAnotherMemberIsDown() {
-        try (TestCluster cluster = TestCluster.of(3).electionTimeout(CALM).start(directory);
-                Newcomer fourth = Newcomer.of(cluster, "n4", directory, CALMLY)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory);
+                Newcomer fourth = Newcomer.of(cluster, "n4", directory, Calm.SETTINGS)) {
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
             List<String> followers = followers(cluster);
             cluster.crash(followers.getFirst());

@@ -14,7 +14,6 @@ import concord.core.Value;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -32,7 +31,7 @@ class LearnerTest {
     @TempDir Path directory;
 
     private TestCluster start(int members) {
-        return TestCluster.of(members).electionTimeout(Duration.ofSeconds(2)).start(directory);
+        return Calm.cluster(members).start(directory);
     }
 
     private static void assertLearners(List<String> expected, Concord asked) {

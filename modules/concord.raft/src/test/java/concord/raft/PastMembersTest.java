@@ -8,7 +8,6 @@ import concord.core.Concord;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,16 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Ratis keeps nothing of past terms and members in memory.
 class PastMembersTest {
 
-    private static final Duration CALM = Duration.ofSeconds(2);
-    private static final Map<String, String> CALMLY = Map.of("raft.election-timeout", "2s");
-
     @Test
     @Tag("long")
     void aLeaderKeepsNeitherFormerFollowersNorTheirConfigurations(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(1).electionTimeout(CALM).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(1).start(directory)) {
             Concord leader = cluster.awaitLeader();
             for (String id : List.of("n2", "n3")) {
-                try (Newcomer next = Newcomer.of(cluster, id, directory, CALMLY)) {
+                try (Newcomer next = Newcomer.of(cluster, id, directory, Calm.SETTINGS)) {
                     leader.cluster().add(id, next.address());
                     leader.cluster().remove(id);
                 }

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,8 +66,11 @@ class RecoverDiscoveryTest {
     void aMajorityThatHasMovedBlocksIt() {
         String moved = cluster.move("n1");
         cluster.move("n2");
-        cluster.restart("n1");
+        // Alone, a member would wait for a leader before it opens.
+        var first =
+                CompletableFuture.runAsync(() -> cluster.restart("n1"), Thread::startVirtualThread);
         cluster.restart("n2");
+        first.join();
 
         assertRefused("member n1 answers at " + moved, () -> Concord.recover(dns(moved), LOST));
         assertRefused("member n1 answers at " + moved, () -> recover(() -> List.of(moved)));

@@ -16,7 +16,6 @@ import concord.core.Value;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Tag;
@@ -35,11 +34,7 @@ class SmallestLimitTest {
     @Test
     void aValueThatAnotherMemberDoesNotAllowIsRefusedWhereItComes() {
         try (TestCluster cluster =
-                TestCluster.of(3)
-                        .set(LIMIT, "1MiB")
-                        .set("n3", LIMIT, "8MiB")
-                        .electionTimeout(Duration.ofSeconds(2))
-                        .start(directory)) {
+                Calm.cluster(3).set(LIMIT, "1MiB").set("n3", LIMIT, "8MiB").start(directory)) {
             Store store = cluster.member("n3").store();
             long term = cluster.member("n3").status().term();
             // It may have written one before it heard of the others' limits.
@@ -51,11 +46,7 @@ class SmallestLimitTest {
 
     @Test
     void aLeaderWithAHigherLimitCatchesAFollowerUp() {
-        try (TestCluster cluster =
-                TestCluster.of(3)
-                        .set("n1", LIMIT, "24MiB")
-                        .electionTimeout(Duration.ofSeconds(2))
-                        .start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).set("n1", LIMIT, "24MiB").start(directory)) {
             cluster.awaitLeader().cluster().transfer("n1");
             cluster.stop("n3");
             Store store = cluster.member("n1").store().timeout(Await.PATIENCE);

@@ -21,7 +21,7 @@ class UnreachedLeaderTest {
 
     @Test
     void itIsNotReadyAndSaysWhy() {
-        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory)) {
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
             String follower = ClusterFaultsTest.follower(cluster);
             Concord member = cluster.member(follower);

@@ -8,12 +8,12 @@ import concord.core.ConcordException;
 import concord.core.Role;
 import concord.core.Store;
 import concord.core.Value;
+import concord.raft.LostAppends;
 import concord.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class InterruptedSwapTest {
 
-    private static final String APPEND = "RaftServerImpl.appendEntries";
     private static final String VOTE = "RaftServerImpl.requestVote";
 
     @TempDir Path directory;
@@ -48,7 +47,6 @@ class InterruptedSwapTest {
 
     @AfterEach
     void end() {
-        CodeInjectionForTesting.remove(APPEND);
         CodeInjectionForTesting.remove(VOTE);
         fleet.close();
     }
@@ -98,14 +96,10 @@ class InterruptedSwapTest {
         Set<String> unaware = Set.of(fleet.id(stays), fleet.id(goes));
         String successor = fleet.id("d");
         fleet.get("d").store().put("before", Value.of(1));
-        CodeInjectionForTesting.put(
-                APPEND,
-                (to, _, arguments) ->
-                        refuse(
-                                unaware.contains(to.toString())
-                                        && ((AppendEntriesRequestProto) arguments[1])
-                                                        .getEntriesCount()
-                                                > 0));
+        var losses =
+                new LostAppends(
+                        fleet.get(leader),
+                        (to, append) -> unaware.contains(to) && append.getEntriesCount() > 0);
         CodeInjectionForTesting.put(
                 VOTE, (_, from, _) -> refuse(unaware.contains(from.toString())));
         CompletableFuture<Void> left =
@@ -124,7 +118,7 @@ class InterruptedSwapTest {
                 ConcordException.class,
                 () -> store.timeout(Duration.ofSeconds(2)).put("key", Value.of(1)));
 
-        CodeInjectionForTesting.remove(APPEND);
+        losses.close();
         store.timeout(Await.PATIENCE).put("key", Value.of(2));
         left.join();
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Cluster;
 import concord.core.ConcordException;
 import concord.core.Role;
+import concord.raft.Calm;
 import concord.raft.ClusterFaultsTest;
 import concord.testkit.Await;
 import concord.testkit.TestCluster;
@@ -24,7 +25,7 @@ final class LeadershipTransferTest {
 
     @Test
     void aMemberThatIsDownIsRefusedAndLeadershipStays() {
-        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory)) {
             String down = ClusterFaultsTest.follower(cluster);
             cluster.stop(down);
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
@@ -39,18 +40,17 @@ final class LeadershipTransferTest {
         }
     }
 
-    /// The others would notice only after four seconds that it is gone.
+    /// The others would notice only after half a minute that it is gone.
     @Test
     void aLeaderThatClosesHandsOverFirst() {
-        try (TestCluster cluster =
-                TestCluster.of(3).electionTimeout(Duration.ofSeconds(4)).start(directory)) {
+        try (TestCluster cluster = Calm.ledByN1().start(directory)) {
             String leader = ClusterFaultsTest.id(cluster.awaitLeader());
 
             cluster.stop(leader);
 
             Await.until(
                     () -> "another leader at once",
-                    Duration.ofSeconds(3),
+                    Duration.ofSeconds(20),
                     () ->
                             cluster.members().stream()
                                     .anyMatch(member -> member.status().role() == Role.LEADER));

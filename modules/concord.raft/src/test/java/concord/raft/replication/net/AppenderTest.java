@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
+import concord.raft.Calm;
 import concord.raft.Durable;
 import concord.raft.wire.NetworkLoop;
 import concord.testkit.Await;
@@ -32,7 +33,7 @@ class AppenderTest {
     /// That happens to a leader that is deposed at once.
     @Test
     void oneThatIsStoppedBeforeItRunsHasEnded(@TempDir Path directory) {
-        try (TestCluster cluster = TestCluster.of(3).start(directory)) {
+        try (TestCluster cluster = Calm.cluster(3).start(directory)) {
             Concord leader = cluster.awaitLeader();
             cluster.awaitApplied();
             Appender real = anAppenderOf(leader);
@@ -52,10 +53,9 @@ class AppenderTest {
     void aFollowerWithOnlyTheFirstEntryCatchesUpAfterThatIsPurged(@TempDir Path directory)
             throws ReflectiveOperationException {
         try (TestCluster cluster =
-                TestCluster.of(3)
+                Calm.cluster(3)
                         .set("snapshot.log-bytes", "1MiB")
                         .set("compression.min-bytes", "256MiB")
-                        .set("raft.election-timeout", "2s")
                         .start(directory)) {
             // A new term closes the first segment, so that its entries are read as old ones.
             Concord first = cluster.awaitLeader();
