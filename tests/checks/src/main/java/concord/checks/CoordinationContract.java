@@ -29,6 +29,7 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.Written;
+import concord.testkit.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public abstract class CoordinationContract extends QueryContract {
 
     private static final Duration SHORT = Duration.ofSeconds(2);
     private static final Duration LONG = Duration.ofHours(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Await.PATIENCE;
 
     /// For subclasses.
     protected CoordinationContract() {}
@@ -60,10 +61,13 @@ public abstract class CoordinationContract extends QueryContract {
     @Test
     void aKeyExpiresByItselfAndWatchersHearOfIt() {
         try (Watcher watcher = store().watch(Watch.key("key"))) {
-            store().put("key", Value.of(1), Lifetime.ttl(SHORT));
-            Entry entry = store().get("key").orElseThrow();
-            assertTrue(entry.ttl(store().now()).orElseThrow().compareTo(SHORT) <= 0);
-            assertEquals(Change.Type.PUT, next(watcher).type());
+            Duration ttl = Duration.ofMillis(100);
+            store().put("key", Value.of(1), Lifetime.ttl(ttl));
+            Change put = next(watcher);
+            Entry entry = put.entry().orElseThrow();
+
+            assertTrue(entry.ttl(store().now()).orElseThrow().compareTo(ttl) <= 0);
+            assertEquals(Change.Type.PUT, put.type());
             assertEquals(
                     new Change(
                             Change.Type.EXPIRE, entry.key(), Optional.empty(), Optional.of(entry)),

@@ -60,8 +60,9 @@ public abstract class DurableEngineContract extends EngineContract {
     void openedAgainLifetimesLeasesAndHistoryGoOn() {
         Lease lease = store().leases().grant(Duration.ofHours(1));
         store().put("leased", Value.of(1), Lifetime.lease(lease.id()));
-        store().put("mortal", Value.of(1), Lifetime.ttl(Duration.ofSeconds(2)));
-        Optional<Entry> mortal = store().get("mortal");
+        long born =
+                store().put("mortal", Value.of(1), Lifetime.ttl(Duration.ofSeconds(2))).revision();
+        Optional<Entry> mortal = store().get(Key.of("mortal"), born);
         Txn once = Txn.of(Put.of("once", Value.of(1))).once("request");
         TxnResult answer = store().txn(once);
 

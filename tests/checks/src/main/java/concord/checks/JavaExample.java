@@ -55,6 +55,8 @@ public record JavaExample(String code, List<String> expected) {
         Path file = Files.writeString(directory.resolve("Program.java"), source);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // The program ends before the second compiler has paid for itself.
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(options);
         command.add(file.toString());
         command.addAll(List.of(arguments));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /// A test cluster of real server processes on local ports, which a test can kill, stop and restart.
@@ -179,8 +180,9 @@ public final class ProcessCluster implements AutoCloseable {
     ///
     /// @return its name
     public String awaitLeader() {
-        Await.until("a leader", () -> leader().isPresent());
-        return leader().orElseThrow(() -> new AssertionError("the leader is gone again"));
+        var found = new CompletableFuture<String>();
+        Await.until("a leader", () -> leader().map(found::complete).isPresent());
+        return found.join();
     }
 
     private Optional<String> leader() {

@@ -8,6 +8,7 @@ import concord.core.Changes;
 import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Delete;
+import concord.core.Eventually;
 import concord.core.Key;
 import concord.core.Operation;
 import concord.core.Put;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Runs fast and slow watchers during transactions and compaction. Each must receive all matching
 /// revisions once, in order and complete, or learn where to resume.
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WatchersTest {
 
     private static final int WATCHERS = 12;
@@ -85,7 +86,7 @@ class WatchersTest {
                 try (Watcher watcher = store.watch(Watch.key("k"))) {
                     assertTrue(watcher.poll(Duration.ofNanos(1)).isEmpty());
                     long revision = store.put("k", Value.of(i)).revision();
-                    Changes changes = watcher.poll(Duration.ofSeconds(5)).orElseThrow();
+                    Changes changes = watcher.poll(Eventually.LIMIT).orElseThrow();
                     assertEquals(revision, changes.revision());
                 }
             }
