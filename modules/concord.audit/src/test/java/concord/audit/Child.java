@@ -16,12 +16,16 @@ import java.util.stream.Stream;
 /// Runs tasks that need a separate JVM.
 final class Child {
 
+    /// The puts between two lines of progress. Their lines fill more than a file.
+    static final int PUTS_PER_LINE = 4_000;
+
     private Child() {}
 
     /// Starts a child process that runs a task of [#main].
     static Process start(List<String> jvm, String... task) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:+UseSerialGC");
         command.addAll(jvm);
         String modules = System.getProperty("jdk.module.path");
         command.add("-cp");
@@ -62,7 +66,7 @@ final class Child {
                         "1MiB")) {
             for (int i = 0; ; i++) {
                 var _ = concord.store().async().put("k" + i % 1_000, Value.of(i));
-                if (i % 10_000 == 0) {
+                if (i % PUTS_PER_LINE == 0) {
                     System.out.println(i);
                 }
             }

@@ -28,7 +28,7 @@ class CrashTest {
             try (BufferedReader output = Child.output(process)) {
                 for (int i = 0; i <= 2 * kill; i++) {
                     String line = String.valueOf(output.readLine());
-                    assertEquals(Integer.toString(i * 10_000), line);
+                    assertEquals(Integer.toString(i * Child.PUTS_PER_LINE), line);
                 }
                 process.destroyForcibly().waitFor(); // SIGKILL
             }

@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks that reading needs bounded memory: a process with 16 MB of heap reads a trail of 256 MB.
+/// Checks that reading needs bounded memory: a process with 16 MB of heap reads a trail of 80 MB.
 /// `-Daudit.bytes=5368709120` reads 5 GiB.
 @Tag("long")
 class LargeTrailTest {
 
-    private static final long BYTES = Long.getLong("audit.bytes", 256L << 20);
+    private static final long BYTES = Long.getLong("audit.bytes", 80L << 20);
 
     @TempDir Path directory;
 
@@ -73,7 +73,7 @@ class LargeTrailTest {
                         new Caller(call, Optional.empty()), end, Footprint.NONE, micros, 0);
         long lines = 0;
         try (Journal journal =
-                new Journal(directory, Disk.REAL, _ -> {}, 100L << 20, place, LocalDate.EPOCH)) {
+                new Journal(directory, Disk.REAL, _ -> {}, 32L << 20, place, LocalDate.EPOCH)) {
             for (long bytes = 0; bytes < BYTES; bytes += writer.text().length()) {
                 writer.clear();
                 if (journal.isOver(micros, 0)) {

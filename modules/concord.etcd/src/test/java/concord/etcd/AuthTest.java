@@ -38,7 +38,7 @@ class AuthTest {
     void enable() {
         etcd.call("auth/user/add", "{'name':'root','options':{'no_password':true}}");
         etcd.call("auth/user/grant", "{'user':'root','role':'root'}");
-        etcd.call("auth/user/add", "{'name':'app','password':'pä ss'}");
+        etcd.addUser("app", "pä ss", 100);
         etcd.call("auth/role/add", "{'name':'r'}");
         etcd.call(
                 "auth/role/grant", "{'name':'r','perm':{'permType':2,'key':<c>,'range_end':<e>}}");
@@ -151,12 +151,14 @@ class AuthTest {
         Iterator<JsonNode> watch = etcd.stream("watch", "{'create_request':{'key':<a>}}");
         assertFalse(watch.next().has("canceled"));
         logInWithAConcordToken();
-        etcd.call("auth/user/changepw", "{'name':'app','password':'other'}");
+        etcd.call("auth/user/changepw", "{'name':'app','password':'öt her'}");
         assertEquals(
                 "rpc error: code = Unauthenticated desc = etcdserver: invalid auth token",
                 watch.next().path("cancel_reason").asText());
         etcd.token = old;
         assertEquals(INVALID, etcd.error("kv/range", "{'key':<a>}"));
+        logIn("app", "öt her");
+        etcd.call("kv/range", "{'key':<a>}");
     }
 
     @Test

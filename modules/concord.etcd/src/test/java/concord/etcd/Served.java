@@ -1,9 +1,12 @@
 package concord.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import concord.core.Concord;
+import concord.core.Consistency;
 import concord.core.Settings;
 import concord.core.Store;
 import concord.core.Value;
@@ -13,6 +16,9 @@ import concord.core.spi.OperationCall;
 import concord.core.spi.OperationKind;
 import concord.core.spi.OperationObserver;
 import concord.core.spi.Surroundings;
+import concord.core.value.Sha256;
+import concord.etcd.pb.StoredPassword;
+import concord.etcd.pb.StoredUser;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -92,6 +98,21 @@ final class Served implements AutoCloseable {
                                     call.token().orElse("-"),
                                     end.result()));
         }
+    }
+
+    /// Adds a user whose password has fewer iterations than usual, and so is quicker to check.
+    void addUser(String name, String password, int iterations) {
+        var stored =
+                StoredPassword.newBuilder()
+                        .setSalt(ByteString.copyFromUtf8("salt of the test"))
+                        .setIterations(iterations);
+        stored.setVerifier(ByteString.copyFrom(Sha256.of(Passwords.key(password, stored.build()))));
+        Node node = new Node(concord);
+        Accounts.Table before = new Accounts(node).read(Consistency.STRONG);
+        var after =
+                before.stored.toBuilder()
+                        .putUsers(name, StoredUser.newBuilder().setPassword(stored).build());
+        assertTrue(node.replace(Accounts.ATTRIBUTE, before.attribute, after.build().toByteArray()));
     }
 
     static JsonNode json(String text) {

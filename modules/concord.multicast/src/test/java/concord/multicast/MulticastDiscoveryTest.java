@@ -9,17 +9,17 @@ import concord.core.ConcordException;
 import concord.raft.cluster.Endpoint;
 import concord.raft.cluster.Peer;
 import concord.raft.discovery.Discovery;
+import concord.testkit.Await;
+import concord.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
@@ -31,13 +31,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MulticastDiscoveryTest {
 
     private static final String SECRET = "a secret of the test".replace(' ', '-');
+    private static final AnnouncementFormat FORMAT = new AnnouncementFormat("concord", SECRET);
     private static final String GROUP_ADDRESS = "239.255.70.70";
     private static final Endpoint ONE = new Endpoint("10.0.0.1", 7001);
     private static final Endpoint TWO = new Endpoint("10.0.0.2", 7002);
     private static final Endpoint THREE = new Endpoint("10.0.0.3", 7003);
 
     private final HandClock clock = new HandClock();
-    private final int port = freePort();
+
+    /// Each test has its own port, so that tests do not receive each other's announcements.
+    private final int port = FreePorts.find(1).getFirst();
+
     private final InetSocketAddress group =
             new InetSocketAddress(InetAddress.ofLiteral(GROUP_ADDRESS), port);
 
@@ -108,16 +112,16 @@ class MulticastDiscoveryTest {
 
     @Test
     void aRecordedDatagramIsRefused() throws IOException {
-        AnnouncementFormat format = new AnnouncementFormat("concord", SECRET);
+
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
-            byte[] recorded = format.write(announcement("n2", TWO, 1));
+            byte[] recorded = FORMAT.write(announcement("n2", TWO, 1));
             link.send(() -> recorded);
             await(() -> one.endpoints().contains(TWO));
 
             clock.pass(DiscoveredMembers.SILENCE.plusNanos(1));
             link.send(() -> recorded);
-            link.send(() -> format.write(announcement("n3", THREE, 2)));
+            link.send(() -> FORMAT.write(announcement("n3", THREE, 2)));
             await(() -> one.endpoints().contains(THREE)); // and so the one before was received
             assertEquals(Set.of(ONE, THREE), one.endpoints());
         }
@@ -129,11 +133,11 @@ class MulticastDiscoveryTest {
         long seed = Long.getLong("seed", new SplittableRandom().nextLong(1_000_000));
         System.out.println("Damaged datagrams begin with -Dseed=" + seed);
         RandomGenerator random = new SplittableRandom(seed);
-        AnnouncementFormat format = new AnnouncementFormat("concord", SECRET);
+
         try (Discovery one = open("n1", ONE, SECRET);
                 MulticastLink link = MulticastLink.open(group)) {
             for (int i = 0; i < 500; i++) {
-                byte[] datagram = format.write(announcement("n2", TWO, i));
+                byte[] datagram = FORMAT.write(announcement("n2", TWO, i));
                 byte[] cut = Arrays.copyOf(datagram, random.nextInt(datagram.length));
                 byte[] noise = new byte[random.nextInt(1400)];
                 random.nextBytes(noise);
@@ -141,7 +145,7 @@ class MulticastDiscoveryTest {
                 link.send(() -> noise);
             }
             await(() -> {
-                link.send(() -> format.write(announcement("n3", THREE, random.nextLong())));
+                link.send(() -> FORMAT.write(announcement("n3", THREE, random.nextLong())));
                 return one.endpoints().contains(THREE);
             });
             assertEquals(Set.of(ONE, THREE), one.endpoints());
@@ -213,21 +217,7 @@ class MulticastDiscoveryTest {
         return GROUP_ADDRESS + ":" + port;
     }
 
-    /// Each test has its own port, so that tests do not receive each other's announcements.
-    private static int freePort() {
-        try (DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
-            channel.bind(new InetSocketAddress(0));
-            return ((InetSocketAddress) channel.getLocalAddress()).getPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
     private static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < end, "not within 20 s");
-            LockSupport.parkNanos(1_000_000);
-        }
+        Await.until("the announcements", condition);
     }
 }

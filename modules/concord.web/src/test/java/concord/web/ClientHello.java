@@ -1,5 +1,6 @@
 package concord.web;
 
+import concord.web.grpc.wire.FrameClient;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -27,7 +28,7 @@ final class ClientHello {
         String message = "01" + sized(3, hello);
         URI uri = URI.create(address);
         try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(FrameClient.PATIENCE_MILLIS);
             socket.getOutputStream().write(HEX.parseHex("16" + "0301" + sized(2, message)));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             return HEX.formatHex(in.readNBytes(7));

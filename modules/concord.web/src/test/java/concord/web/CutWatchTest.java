@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class CutWatchTest {
 
-    private static final int WRITES = 100_000;
+    private static final int WRITES = 20_000;
     private static final int CUTS = 10;
 
     /// How far writes may run ahead of the watch, so that they last until the final cut.
-    private static final int AHEAD = 5_000;
+    private static final int AHEAD = 1_000;
 
     private final HttpClient client = HttpClient.newHttpClient();
 

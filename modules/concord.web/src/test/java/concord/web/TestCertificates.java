@@ -42,9 +42,11 @@ final class TestCertificates {
         return authority.issue(plan("server", true, until));
     }
 
-    /// With a key of RSA.
+    /// With a key of RSA. One of the default size takes many seconds to find.
     KeyedCertificate rsaServer() throws GeneralSecurityException {
-        KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        KeyPair keys = generator.generateKeyPair();
         X509Certificate certificate =
                 authority.sign(plan("server", true, tomorrow), keys.getPublic());
         return new KeyedCertificate(certificate, keys.getPrivate());

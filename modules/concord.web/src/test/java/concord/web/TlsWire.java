@@ -1,5 +1,6 @@
 package concord.web;
 
+import concord.web.grpc.wire.FrameClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,7 +25,7 @@ final class TlsWire implements AutoCloseable {
         URI uri = URI.create(address);
         socket = (SSLSocket) context.getSocketFactory().createSocket(uri.getHost(), uri.getPort());
         try {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(FrameClient.PATIENCE_MILLIS);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             wish.accept(parameters);

@@ -1,5 +1,6 @@
 package concord.web;
 
+import concord.web.grpc.wire.FrameClient;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -23,7 +24,7 @@ final class Wire implements AutoCloseable {
     Wire(String address) throws IOException {
         URI uri = URI.create(address);
         socket = new Socket(uri.getHost(), uri.getPort());
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(FrameClient.PATIENCE_MILLIS);
         in = new BufferedInputStream(socket.getInputStream());
     }
 

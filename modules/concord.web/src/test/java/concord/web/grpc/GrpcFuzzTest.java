@@ -148,7 +148,6 @@ class GrpcFuzzTest {
         for (int i = 0; i < CONNECTIONS; i++) {
             String about = "seed " + seed + ", connection " + i;
             try (FrameClient client = new FrameClient(server.endpoint().address())) {
-                client.patience(20_000);
                 client.write(mutated(frames()));
                 client.finish();
                 client.readToTheEnd();
@@ -208,7 +207,6 @@ class GrpcFuzzTest {
                 client.call(stream, "/concord.v1.Watch/Watch");
                 client.send(RST_STREAM, 0, stream, (byte) 0, (byte) 0, (byte) 0, (byte) 8);
             }
-            client.patience(20_000);
             client.finish();
             client.readToTheEnd();
         } catch (EOFException | SocketException e) {
@@ -220,7 +218,6 @@ class GrpcFuzzTest {
     @Test
     void headersWithoutAnEnd() throws IOException {
         try (FrameClient client = new FrameClient(server.endpoint().address())) {
-            client.patience(20_000);
             client.send(FrameClient.HEADERS, 0, 1, (byte) 0x83, (byte) 0x86);
             byte[] field = "\0\3x-a\177\0".getBytes(StandardCharsets.ISO_8859_1);
             for (int i = 0; i < 100_000; i++) {

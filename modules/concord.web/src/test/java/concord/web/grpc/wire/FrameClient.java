@@ -15,6 +15,10 @@ import java.util.Map;
 /// A raw HTTP/2 client that can send frames no library would.
 public final class FrameClient implements AutoCloseable {
 
+    /// Outlasts the first call of a JVM on a busy machine, but not the 30 seconds after which a
+    /// server closes any connection with an unfinished head.
+    public static final int PATIENCE_MILLIS = 25_000;
+
     public static final int DATA = 0;
     public static final int HEADERS = 1;
     public static final int RST_STREAM = 3;
@@ -54,7 +58,7 @@ public final class FrameClient implements AutoCloseable {
     public FrameClient(String address) throws IOException {
         URI uri = URI.create(address);
         socket = new Socket(uri.getHost(), uri.getPort());
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(PATIENCE_MILLIS);
         socket.setTcpNoDelay(true);
         output = socket.getOutputStream();
         input = new DataInputStream(socket.getInputStream());

@@ -110,7 +110,7 @@ class UnaryFastPathTest {
         assertEquals(bytes, received);
         client.patience(150);
         assertThrows(SocketTimeoutException.class, () -> client.next(DATA));
-        client.patience(10_000);
+        client.patience(FrameClient.PATIENCE_MILLIS);
     }
 
     @Test
