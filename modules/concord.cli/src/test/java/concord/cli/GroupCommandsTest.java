@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,11 +61,8 @@ class GroupCommandsTest {
             assertTrue(json.startsWith("{\"servers\":[{\"endpoint\":\"http://127"), json);
             var half =
                     concord.run(
-                            "cluster",
-                            "status",
-                            
-                            "--endpoint",
-                            concord.address() + ",127.0.0.1:1");
+                            "cluster", "status", "--endpoint", concord.address() + ",127.0.0.1:1");
+
             assertTrue(half.failed().contains("http://127.0.0.1:1 refuses"), half.err());
             assertTrue(half.out().contains(concord.address()), half.out());
         }
@@ -92,6 +90,7 @@ class GroupCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void programsReadWhatHttpHasInData() throws Exception {
         try (Commands concord = commands();
                 HttpClient http = HttpClient.newHttpClient()) {
@@ -316,6 +315,7 @@ class GroupCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void aLostLockEndsTheProgramAndWhatItStarted() {
         try (Commands concord = commands()) {
             String script =

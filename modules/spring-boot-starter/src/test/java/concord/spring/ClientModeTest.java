@@ -58,6 +58,7 @@ class ClientModeTest {
             application
                     .withPropertyValues(
                             properties.replace("URL", server.serve().getFirst()).split(" ", -1))
+                    .withPropertyValues("concord.client.timeout=1m")
                     .run(context -> context.getBean(Store.class).put("a", Value.of(1)));
 
             assertEquals(Optional.of(1), server.store().get("a", Integer.class));

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,12 +48,12 @@ class LockMetersTest {
     }
 
     @Test
+    @Tag("long")
     void aClientThatAnImportHasOpenedHasThem() {
         try (Concord server = Concord.inMemory(Settings.parse(Map.of("http.port", "0")));
                 var context =
                         applications.start(
-                                "spring.config.import=concord: concord.client.endpoints="
-                                        + server.serve().getFirst(),
+                                "spring.config.import=concord: " + Applications.client(server),
                                 OperatorTest.Meters.class)) {
             assertMeasured(context);
         }
@@ -81,6 +82,7 @@ class LockMetersTest {
     }
 
     @Test
+    @Tag("long")
     void theyCreateNoStoreThatIsLazyOrScoped() {
         assertMeasured(
                 applications.start(

@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -93,6 +95,7 @@ class PrivateLocksTest {
                 Direct.class,
                 OwnMember.class
             })
+    @Tag("long")
     void aUserOfLocksStartsOnlyOnceItSaysWhereTheStoreRuns(Class<?> user, CapturedOutput log) {
         assertTrue(applications.failure(standalone(), user).contains(CURE));
         assertTrue(log.getAll().contains("APPLICATION FAILED TO START"));
@@ -107,6 +110,7 @@ class PrivateLocksTest {
                 "concord.in-memory=false concord.single-instance=false",
                 "concord.cluster.members=none concord.cluster.secret=none"
             })
+    @Tag("long")
     void otherPropertiesAreNoWayOut(String properties) {
         String given = standalone() + " " + properties;
         assertTrue(applications.failure(given, Works.class).contains(CURE));
@@ -115,6 +119,7 @@ class PrivateLocksTest {
     }
 
     @Test
+    @Tag("long")
     void theManualQuotesTheWaysOutAndEachOfThemWorks() throws IOException {
         String manual =
                 Files.readString(
@@ -134,18 +139,20 @@ class PrivateLocksTest {
         }
     }
 
-    /// Starts with arguments, and with one property of a lower precedence.
-    private ApplicationContext startAbove(String property, String arguments) {
-        int equals = property.indexOf('=');
-        var file =
-                new MapPropertySource(
-                        "file",
-                        Map.of(property.substring(0, equals), property.substring(equals + 1)));
+    /// Starts with arguments, and with properties of a lower precedence.
+    private ApplicationContext startAbove(String properties, String arguments) {
+        Map<String, Object> lower = new HashMap<>();
+        for (String property : properties.split(" ", -1)) {
+            String[] parts = property.split("=", 2);
+            lower.put(parts[0], parts[1]);
+        }
+        var file = new MapPropertySource("file", lower);
         return applications.start(
                 arguments, context -> context.getEnvironment().getPropertySources().addLast(file));
     }
 
     @Test
+    @Tag("long")
     void productionOverridesALineForDevelopmentAndAnArgumentOverridesProduction() {
         String inMemory = "concord.in-memory=true";
         String client = Applications.client(applications.server());
@@ -178,12 +185,13 @@ class PrivateLocksTest {
 
         assertTrue(store.put("locks/front-door", "open").done(), "this is only a key");
         String endpoint = context.getBean(Concord.class).serve().getFirst();
-        try (Client client = Client.builder(endpoint).connect()) {
+        try (Client client = Client.builder(endpoint).timeout(Await.PATIENCE).connect()) {
             client.store().lock("job", TTL).acquire(TTL).orElseThrow().close();
         }
     }
 
     @Test
+    @Tag("long")
     void anElectionInASharedStoreNeedsAName() {
         String unnamed = "spring.application.name= ";
         String client = Applications.client(applications.server());

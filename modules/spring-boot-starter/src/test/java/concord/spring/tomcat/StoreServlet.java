@@ -48,7 +48,7 @@ public final class StoreServlet extends GenericServlet {
     /// @param where a server's address, or the value of `cluster.members`
     private Store open(String kind, String where) {
         if (kind.equals("client")) {
-            Client client = Client.connect(where);
+            Client client = Client.builder(where).timeout(Duration.ofMinutes(1)).connect();
             closers.add(client::close);
             return client.store();
         }
