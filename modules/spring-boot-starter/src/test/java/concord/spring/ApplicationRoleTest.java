@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,6 +41,7 @@ import org.springframework.integration.support.locks.LockRegistry;
 
 /// An application whose token has the manual's role, or less.
 @Timeout(300)
+@Tag("long")
 class ApplicationRoleTest {
 
     private static final String ELECTION = "elections/shop-prod/";

@@ -250,6 +250,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void aNewVersionStartsWithTheValueThatTheOldOneHasRefused() {
         Concord server = server();
         String client = Applications.client(server) + IMPORT;
@@ -277,6 +278,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void ownCodeThatFailsNamesTheKeyThatItHasReadAndOneArgumentHelps(CapturedOutput log) {
         Concord server = server();
         Store store = server.store();
@@ -311,6 +313,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void aBadValueOfABeanThatItsOwnTransactionAddsFailsAtMostOneStart(CapturedOutput log) {
         Concord server = server();
         String client = Applications.client(server) + IMPORT;
@@ -335,6 +338,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void aFirstStartNamesAllItsBadKeysAtOnce(CapturedOutput log) {
         Concord server = server();
         String client = Applications.client(server) + IMPORT;
@@ -390,6 +394,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void timesWithWhichShedLockWouldFailAreRefused() {
         var context = applications.start("concord.in-memory=true" + IMPORT, Job.class);
         Store store = context.getBean(Store.class);
@@ -402,6 +407,7 @@ class BadDayTest {
     }
 
     @Test
+    @Tag("long")
     void noStoredPropertyRenamesAnElectionOrALock() {
         Concord server = server();
         Store store = server.store();

@@ -79,6 +79,7 @@ class CacheFilterTest {
     }
 
     @Test
+    @Tag("long")
     void aLibrarysClassIsAMissUntilTheInstanceCachesOneOrAllowsIt(CapturedOutput log) {
         String client = Applications.client(applications.server());
         DataSize size = DataSize.ofBytes(7);

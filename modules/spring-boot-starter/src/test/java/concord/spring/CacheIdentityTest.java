@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,7 @@ class CacheIdentityTest {
     static class Billing {}
 
     @Test
+    @Tag("long")
     void onlyTheOwnerGetsAValueAndAnyApplicationEvictsIt() {
         String common = "concord.cache.ttl=1m " + Applications.client(server) + " ";
         Cache shop = users(common + "spring.profiles.active=prod,eu");

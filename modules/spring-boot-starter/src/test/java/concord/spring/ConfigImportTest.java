@@ -196,6 +196,7 @@ class ConfigImportTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void beansSeeEveryTransactionWhole(boolean embedded) {
         String store =
                 embedded ? "concord.in-memory=true" : Applications.client(applications.server());

@@ -39,6 +39,7 @@ class FirstDayTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("long")
     void productionSettingsSayHowToRunAlone(CapturedOutput log) {
         String production =
                 "spring.config.import=concord: concord.cluster.autopilot=true concord.cluster.discovery=dns concord.cluster.dns-name=localhost"

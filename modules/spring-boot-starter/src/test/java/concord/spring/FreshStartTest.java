@@ -43,6 +43,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -217,6 +218,7 @@ class FreshStartTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("long")
     void theRulesHoldAfterEveryChange(long seed, CapturedOutput log) {
         var random = new SplittableRandom(seed);
         root = "seed" + seed + "/";

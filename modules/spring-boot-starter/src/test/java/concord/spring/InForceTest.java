@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -84,6 +85,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void springCloudsOwnRefreshBringsBackNoEncryptedValue() throws IOException {
         String cipher = "{cipher}" + new EncryptorFactory().create("key").encrypt("local");
         Path file =
@@ -130,6 +132,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void aProxiedBeanAndAnExecutorFollow() {
         var context = applications.start(EMBEDDED, Special.class);
         put(context, "mail.rate", 9);
@@ -154,6 +157,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void whatAChildContextHasReadIsReportedAndItsEnvironmentFollows() {
         var context = applications.start(EMBEDDED);
         put(context, "origin", "a");
@@ -173,6 +177,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void aPropertyOfSpringsOwnBeansIsReportedAndCounted() {
         var context = applications.start(EMBEDDED, ConfigImportTest.Meters.class);
 
@@ -200,6 +205,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void whatARunnerOrANamedInitMethodMayHaveKeptIsReported() {
         var context = applications.start(EMBEDDED, Starting.class);
         assertNull(context.getEnvironment().getProperty("asked"));
@@ -210,6 +216,7 @@ class InForceTest {
     }
 
     @Test
+    @Tag("long")
     void theStartupEndpointStays() {
         var application = new SpringApplication(Applications.Everything.class);
         application.setWebApplicationType(WebApplicationType.NONE);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// tests have every published library on their class path.
 ///
 /// A block is a method or a sequence of statements. It may use `store` and `directory`.
+@Tag("long")
 class JavadocExamplesTest {
 
     private static final Pattern BLOCK =

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.actuate.endpoint.jackson.EndpointJackson2ObjectMapper;
 
 /// Actuator's mapper of Jackson 2.
 @SuppressWarnings("removal")
+@Tag("long")
 class LazyActuatorMapperTest {
 
     @RegisterExtension final Applications applications = new Applications();

@@ -21,6 +21,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -138,6 +139,7 @@ class LeaderTest {
     }
 
     @Test
+    @Tag("long")
     void anApplicationCampaignsOnlyIfItAsks() throws InterruptedException {
         var plain = applications.start(IN_MEMORY, Events.class);
         var asking =
@@ -179,6 +181,7 @@ class LeaderTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void anInstanceStaysOutOfTheElectionUntilItsWorkHasReturned(Ending ending) {
         var context = applications.start(IN_MEMORY + " concord.locks.ttl=1s", Stuck.class);
         Stuck work = context.getBean(Stuck.class);
@@ -261,12 +264,14 @@ class LeaderTest {
     }
 
     @Test
+    @Tag("long")
     void workOfABeanThatIsReplacedStopsTheStart() {
         String said = applications.failure(IN_MEMORY, Refreshed.class);
         assertTrue(said.contains("is no singleton; move the method to one"), said);
     }
 
     @Test
+    @Tag("long")
     void anApplicationWithAFactoryBeanStarts() {
         var context = applications.start(IN_MEMORY, ThreadPoolExecutorFactoryBean.class);
         assertFalse(context.getBean(ThreadPoolExecutor.class).isShutdown());
@@ -280,6 +285,7 @@ class LeaderTest {
     }
 
     @Test
+    @Tag("long")
     void anInstanceCanCampaignOnlyWhileItIsReady() throws InterruptedException {
         String client = Applications.client(applications.server());
         var choosy =
@@ -312,6 +318,7 @@ class LeaderTest {
     }
 
     @Test
+    @Tag("long")
     void readinessThatFlapsLeavesNoCandidacyBehind() {
         Concord server = applications.server();
         var context =

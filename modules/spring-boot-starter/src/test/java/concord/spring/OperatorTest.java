@@ -115,6 +115,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("long")
     void theEndpointShowsAndBreaksWhatItsTokenMayAndExplainsTheRest() {
         Settings guarded = Settings.parse(Map.of("http.port", "0", "auth.enabled", "true"));
         Concord server = applications.server(guarded);
@@ -159,6 +160,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("long")
     void theAlertsSelectWhatAnApplicationExports() throws IOException {
         var context =
                 applications.start(
@@ -179,6 +181,7 @@ class OperatorTest {
     }
 
     @Test
+    @Tag("long")
     void aFullStoreShowsInHealthAlsoThroughAClient() {
         Concord server =
                 applications.server(

@@ -34,6 +34,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -242,6 +243,7 @@ class RefusedConfigTest {
     }
 
     @Test
+    @Tag("long")
     void nestedMembersAreCheckedAsSpringWouldBindThem() {
         var context = start();
 
@@ -260,6 +262,7 @@ class RefusedConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shipping.timeout", "indirect", "seconds", "cron", "data"})
+    @Tag("long")
     void aFirstStartThatFailsNamesTheKeyAndAWayOutThatWorks(String name, CapturedOutput log) {
         try (Concord concord = Concord.open(directory)) {
             concord.store().put("config/shop/sale", true);
@@ -282,6 +285,7 @@ class RefusedConfigTest {
     }
 
     @Test
+    @Tag("long")
     void anyOtherFailedStartNamesTheKeysAndARequiredKeyCannotBeDeleted(CapturedOutput log) {
         Concord server = applications.server();
         String properties = Applications.client(server) + IMPORT;
@@ -300,6 +304,7 @@ class RefusedConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"logging", "data"})
+    @Tag("long")
     void anInvalidLevelInADocumentIsAllThatAStartLeavesOut(String name, CapturedOutput log) {
         Concord server = applications.server();
         Store store = server.store();
@@ -336,6 +341,7 @@ class RefusedConfigTest {
     static class Counting {}
 
     @Test
+    @Tag("long")
     void aWriteThatChangesNoPropertyIsNotTried(CapturedOutput log) {
         Concord server = applications.server();
         server.store().put("config/shop/sale", true);
@@ -350,6 +356,7 @@ class RefusedConfigTest {
     }
 
     @Test
+    @Tag("long")
     void deletingALogLevelUndoesIt() {
         var context = start();
         var logger = LoggerFactory.getLogger("example.undone");
@@ -393,6 +400,7 @@ class RefusedConfigTest {
     }
 
     @Test
+    @Tag("long")
     void aLiveConfigBesideTheImportLogsNoValueEither(CapturedOutput log) {
         Store store = start().getBean(Store.class);
         try (var _ = LiveConfig.follow(store, Shipping.class, "shipping/")) {
@@ -404,6 +412,7 @@ class RefusedConfigTest {
     }
 
     @Test
+    @Tag("long")
     void theCheckAndTheNextStartAgree() {
         String properties = Applications.client(applications.server()) + IMPORT;
         var context =

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,6 +28,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 /// No log line of a server, a client or the starter shows a stored value, not even at DEBUG.
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class SecretValuesTest {
 
     private static final String SECRET = "hunter2";

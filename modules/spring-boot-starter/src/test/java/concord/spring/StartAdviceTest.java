@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import concord.core.Concord;
 import jakarta.validation.constraints.Max;
 import java.time.DayOfWeek;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,6 +25,7 @@ import org.springframework.validation.annotation.Validated;
 /// An earlier version of an application is deployed again, after a secret has been replaced.
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class StartAdviceTest {
 
     @RegisterExtension final Applications applications = new Applications();

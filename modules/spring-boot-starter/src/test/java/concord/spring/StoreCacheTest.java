@@ -37,6 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -213,6 +214,7 @@ class StoreCacheTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void theCacheLeavesRoomForLocksAndReturnsWhatDoesNotFit(boolean isClient) {
         Concord server =
                 applications.server(
@@ -247,6 +249,7 @@ class StoreCacheTest {
     }
 
     @Test
+    @Tag("long")
     void largeValuesLeaveRoomForLocks() throws Exception {
         var context =
                 applications.start(
@@ -372,6 +375,7 @@ class StoreCacheTest {
 
     @ParameterizedTest
     @MethodSource("unreadable")
+    @Tag("long")
     void aValueThatCannotBeReadIsAMiss(Value value) {
         ApplicationContext context = start();
         Prices prices = context.getBean(Prices.class);

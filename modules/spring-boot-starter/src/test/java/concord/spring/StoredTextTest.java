@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -175,6 +176,7 @@ public class StoredTextTest {
     }
 
     @Test
+    @Tag("long")
     void aRunningInstanceKeepsTextAndRefusesCodeAndSoDoesTheNextStart() {
         put("db.password", "x");
         var context = applications.start(client, Beans.class);
@@ -200,6 +202,7 @@ public class StoredTextTest {
     }
 
     @Test
+    @Tag("long")
     void aConditionTakesConstantsAndTextButNoCode() {
         put("on", "true");
         put("mode", "equal parts, (fast)");
@@ -218,6 +221,7 @@ public class StoredTextTest {
     }
 
     @Test
+    @Tag("long")
     void aBeanDefinitionGetsNoCode() {
         put("text", EXPRESSION);
         ApplicationContextInitializer<GenericApplicationContext> define =
@@ -233,6 +237,7 @@ public class StoredTextTest {
     }
 
     @Test
+    @Tag("long")
     void aChildContextGetsNoCode() {
         put("greeting", EXPRESSION);
         try (var child = new AnnotationConfigApplicationContext()) {
@@ -244,6 +249,7 @@ public class StoredTextTest {
     }
 
     @Test
+    @Tag("long")
     void placeholdersWorkWithoutAutoConfiguration() {
         put("greeting", EXPRESSION);
         try (var context =

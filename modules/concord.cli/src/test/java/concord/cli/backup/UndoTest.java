@@ -22,6 +22,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class UndoTest {
     }
 
     @Test
+    @Tag("long")
     void manyLargeAndCompressedValuesComeBackWithTheirTtls() {
         var random = new SplittableRandom(1);
         for (int i = 0; i < 250; i++) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class CsvCellsTest {
     }
 
     @Test
+    @Tag("long")
     void everyEntryComesBackAsItWas() throws Exception {
         comesBack(Key.of(new byte[] {-1, 0}), Value.raw(new byte[] {1, -2}));
         Random random = new Random(8);

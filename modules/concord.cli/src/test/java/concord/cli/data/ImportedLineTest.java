@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -137,6 +138,7 @@ class ImportedLineTest {
     }
 
     @Test
+    @Tag("long")
     void theLongestRawValueIsImported() throws Exception {
         Value longest = Value.raw(new byte[16 << 20]);
         String line =

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class TablesTest {
     }
 
     @Test
+    @Tag("long")
     void haveCellsOfMoreThanTwentyMillionCharacters() {
         concord.typing("key,encoding,value\na,base64," + "AAAA".repeat(5_100_000) + "\n");
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class SnapshotCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void aSoleMemberDoesNotStartAsOneOfSeveral() {
         restore("--mark-compacted --bump-revision 1000000000").ok();
         var pair = Map.of("cluster.members", "n1@127.0.0.1:1,n2@127.0.0.1:2");

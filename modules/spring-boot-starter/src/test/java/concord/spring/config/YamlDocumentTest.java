@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,7 @@ class YamlDocumentTest {
     }
 
     @Test
+    @Tag("long")
     void aDocumentIsActivatedOrRefusedAsInAFile() throws IOException {
         List<String> texts = new ArrayList<>(WHOLE);
         String start = "shop.name: first\n---\nshop.name: second\n";
