@@ -17,9 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs the contract for callbacks against the client.
 @Tag("long")
+@Isolated("its thousands of virtual threads would starve those of other tests")
 class ClientCallbacksTest extends CallbackContract {
 
     private Concord concord;

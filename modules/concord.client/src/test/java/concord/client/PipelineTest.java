@@ -25,6 +25,7 @@ import concord.core.spi.RequestObserver;
 import concord.core.spi.Surroundings;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +38,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Asynchronous writes that share a call. The proxy holds the first bytes back until all writes are
 /// queued.
 @Timeout(300)
+@Isolated("its thousands of virtual threads would starve those of other tests")
 class PipelineTest implements Observer {
 
     private final AtomicInteger calls = new AtomicInteger();
@@ -181,16 +184,16 @@ class PipelineTest implements Observer {
     @Test
     @Tag("long")
     void callbacksMayWriteWhileTheClientIsFull() {
-        pause(false);
-        var chains =
-                IntStream.range(0, 10_000)
-                        .mapToObj(i ->
-                                async.put("a", Value.of(i))
-                                        .thenCompose(_ -> async.put("b", Value.of(i))))
-                        .toList();
-
+        // Callbacks that wait for room get a thread each, and so make thousands of calls at once.
+        AsyncStore patient = proxies.client().store().timeout(Duration.ofHours(1)).async();
+        List<CompletableFuture<Written>> chains = new ArrayList<>();
+        for (int i = 0; i < 6_000; i++) {
+            pause(i < 4_096); // until the client is full
+            Value value = Value.of(i);
+            chains.add(patient.put("a", value).thenCompose(_ -> patient.put("b", value)));
+        }
         chains.forEach(CompletableFuture::join);
-        assertEquals(20_000, proxies.concord().status().revision());
+        assertEquals(12_000, proxies.concord().status().revision());
     }
 
     @Test

@@ -35,10 +35,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// When a client opens a session, and what that session keeps for it.
 @Timeout(300)
 @ExtendWith(Clients.Loaded.class)
+@Isolated("its thousands of virtual threads would starve those of other tests")
 class SessionTest implements Observer {
 
     /// The requests for a session. A client may repeat one that is held up, on a new connection.
