@@ -18,10 +18,18 @@ import javax.tools.ToolProvider;
 /// Maven would load both anew for each of its 60 compilations, which costs more than the checks.
 public final class Lint {
 
-    private static final String CHECKS =
-            "-Xplugin:ErrorProne -Xep:NullAway:ERROR"
-                    + " -XepOpt:NullAway:AnnotatedPackages=concord,example"
-                    + " -XepOpt:NullAway:JSpecifyMode=true";
+    private static final List<String> OPTIONS =
+            List.of(
+                    "-Xplugin:ErrorProne -Xep:NullAway:ERROR"
+                            + " -XepOpt:NullAway:AnnotatedPackages=concord,example"
+                            + " -XepOpt:NullAway:JSpecifyMode=true",
+                    "--processor-path=" + System.getProperty("java.class.path"),
+                    "-proc:none",
+                    "-Werror",
+                    "-Xlint:-module", // a qualified export names modules that are built later
+                    "-XDcompilePolicy=simple",
+                    "--should-stop=ifError=FLOW",
+                    "--should-stop=ifNoError=FLOW");
 
     private Lint() {}
 
@@ -40,30 +48,33 @@ public final class Lint {
 
     /// Returns the errors and warnings for a module, or nothing if it is clean.
     static String findings(Path module) {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-                Stream<Path> tree = Files.walk(module.resolve("src"))) {
-            List<Path> sources =
-                    tree.filter(it -> it.toString().endsWith(".java"))
-                            .filter(it -> !it.endsWith("module-info.java"))
-                            .toList();
+        try {
+            String classes = module.resolve("target/classes").toString();
             String libraries = Files.readString(module.resolve("target/classpath"));
-            List<String> options =
-                    List.of(
-                            "--class-path=" + module.resolve("target/classes") + pathSeparator + libraries,
-                            "--processor-path=" + System.getProperty("java.class.path"),
-                            "-proc:none",
-                            "-Werror",
-                            "-XDcompilePolicy=simple",
-                            "--should-stop=ifError=FLOW",
-                            "--should-stop=ifNoError=FLOW",
-                            CHECKS);
-            StringWriter printed = new StringWriter();
-            var units = files.getJavaFileObjectsFromPaths(sources);
-            boolean clean = compiler.getTask(printed, files, null, options, null, units).call();
-            return clean ? "" : module + ":\n" + printed;
+            var unnamed = List.of("--class-path", classes + pathSeparator + libraries);
+            // Nothing is written to that folder: it supplies the module's generated classes.
+            var named = List.of("--module-path", libraries, "-d", classes);
+            boolean isNamed = Files.exists(module.resolve("src/main/java/module-info.java"));
+            return check(module.resolve("src/main/java"), isNamed ? named : unnamed)
+                    + check(module.resolve("src/test/java"), unnamed);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String check(Path folder, List<String> paths) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return "";
+        }
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
+                Stream<Path> tree = Files.walk(folder)) {
+            List<Path> sources = tree.filter(it -> it.toString().endsWith(".java")).toList();
+            List<String> options = Stream.concat(OPTIONS.stream(), paths.stream()).toList();
+            StringWriter printed = new StringWriter();
+            var units = files.getJavaFileObjectsFromPaths(sources);
+            boolean isClean = compiler.getTask(printed, files, null, options, null, units).call();
+            return isClean ? "" : printed.toString();
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /// Answers the other members' calls about terms, log time, read indexes and state hashes, and
 /// receives their Raft streams and forwarded writes.
 ///
-/// @param run see [IdentityChecks#run]
+/// @param run see [IdentityChecks#incarnation]
 record ReplicationService(
         ClusterContext context,
         RaftCalls calls,
