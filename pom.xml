@@ -133,6 +133,8 @@
     <!-- Slow tests have the tag `long`; those that need root, Linux or other programs, `system`. -->
     <tests.groups/>
     <tests.excluded>long | system</tests.excluded>
+    <!-- The same for the tests of an image, `…IT`, of which `./build test` runs the one with the tag `smoke`. -->
+    <tests.image.groups>${tests.groups}</tests.image.groups>
     <!-- What a test prints goes to a file in target/surefire-reports or target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Failsafe alone would ignore -DskipTests. -->
@@ -454,7 +456,7 @@
             <argLine>@{jacoco.agent} ${test.jvm} ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
-            <groups>${tests.groups}</groups>
+            <groups>${tests.image.groups}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
               <project.root>${maven.multiModuleProjectDirectory}</project.root>
@@ -737,7 +739,7 @@
                 <parseSurefireConfig>false</parseSurefireConfig>
                 <parseSurefireArgLine>false</parseSurefireArgLine>
                 <argLine>-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Dseed=1 -Dseeds=2 -Dwait.seconds=1</argLine>
-                <excludedGroups>long,system</excludedGroups>
+                <excludedGroups>system</excludedGroups>
                 <threads>2</threads>
                 <outputFormats>CSV,HTML</outputFormats>
               </configuration>

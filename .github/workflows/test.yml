@@ -52,7 +52,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: ./build verify
+      - run: ./build test
 
   # The build needs a POSIX system, so Windows only runs what Linux has built.
   build-for-windows:

@@ -58,6 +58,25 @@
   </dependencies>
 
   <profiles>
+    <!-- No test here can see whether a sync reaches a device, and one that is slow causes elections. -->
+    <profile>
+      <id>ci</id>
+      <activation>
+        <property>
+          <name>ci</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{jacoco.agent} ${test.jvm} ${test.jvm.args} -Djava.io.tmpdir=/dev/shm</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>pit</id>
       <build>

@@ -15,6 +15,7 @@
   <description>A store as a bean, with a leader, live configuration, locks, a cache, health and metrics</description>
 
   <properties>
+    <forkCount>2</forkCount>
     <!-- No warnings about annotations whose classes are optional. -->
     <compiler.lint>all,-classfile</compiler.lint>
     <spring.boot.version>4.2.1</spring.boot.version>

@@ -53,7 +53,7 @@ class ReliabilityIT {
 
     /// The cut-off comes first, while all applications still use the same member.
     @Test
-    @Tag("long")
+    @Tag("faults")
     @ResourceLock(CORES)
     void applicationsProgressDuringFaultsOfTheNetwork() throws Exception {
         End end =
@@ -68,7 +68,7 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("faults")
     void aLeaderThatOnlySendsHeartbeatsIsReplaced() throws Exception {
         End end =
                 run(
@@ -85,7 +85,7 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("faults")
     void theAutopilotSurvivesASurgeWithAKill() throws Exception {
         End end =
                 run(
@@ -97,7 +97,7 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("faults")
     void anEntryVisibleAfterACrashSurvivesAPowerLoss() throws Exception {
         End end = run("--members", "1", "--seconds", "0");
         assertEquals(0, end.code(), end.output());
@@ -105,7 +105,7 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("faults")
     void readsWithoutABarrierAreFound() throws Exception {
         End end =
                 run(

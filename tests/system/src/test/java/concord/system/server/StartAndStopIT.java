@@ -115,23 +115,16 @@ class StartAndStopIT {
         }
     }
 
+    /// A server that needs more than its limit for the stop ends with another code.
     @Test
-    void aServerStopsWithinFiveSecondsAndWithExitCode0AlsoUnderRequests() {
-        // A busy machine may hold up one stop, and not each of them.
-        Duration shortest = timeToStop();
-        for (int i = 0; i < 4 && shortest.compareTo(GRACE) >= 0; i++) {
-            shortest = timeToStop();
-        }
-        assertTrue(shortest.compareTo(GRACE) < 0, shortest::toString);
-    }
-
-    private Duration timeToStop() {
+    void aServerStopsWithinItsLimitAlsoWithAnOpenConnection() {
         try (ServerProcess server = Image.start(directory);
                 HttpApi api = new HttpApi(server.address())) {
-            assertEquals(200, api.put("k", "1").status()); // its connection stays open
-            long start = System.nanoTime();
-            assertEquals(0, server.terminate().end().code());
-            return Duration.ofNanos(System.nanoTime() - start);
+            assertEquals(200, api.put("k", "1").status());
+
+            ServerProcess.End end = server.terminate().end();
+
+            assertEquals(0, end.code(), end.err());
         }
     }
 
