@@ -67,6 +67,7 @@ final class ProgramRules {
 
         weaver.returns("concord/core/recipe/Claim.thisProcess", code -> code.ldc("1@simulated"));
         weaver.returns("concord/core/recipe/Claim.host", code -> code.ldc("simulated"));
+        weaver.redirect("java/lang/management/RuntimeMXBean", hooks, "getName");
         weaver.skip("concord/core/file/ProcessLock.claim");
         replaceCall("concord/core/file/ProcessLock", "getProperties", hooks + ".properties");
         Hook own = Hook.of(hooks + ".own");

@@ -3,6 +3,7 @@ package concord.simulation.world;
 import concord.simulation.kernel.JdkHooks;
 import concord.simulation.kernel.Scheduler;
 import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.RuntimeMXBean;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,11 @@ public final class ProcessHooks {
 
     public static List<GarbageCollectorMXBean> getGarbageCollectorMXBeans() {
         return List.of();
+    }
+
+    /// Ratis writes this to its lock file, and the faults of a disk depend on the length of a file.
+    public static String getName(RuntimeMXBean jvm) {
+        return "1@simulated";
     }
 
     public static long freeMemory(Runtime runtime) {
