@@ -1,6 +1,6 @@
 package concord.simulation;
 
-import concord.simulation.kernel.Scheduler;
+import concord.simulation.kernel.Watchdog;
 import concord.simulation.weave.Bug;
 import concord.simulation.weave.MutantSwitch;
 import concord.simulation.weave.Mutants;
@@ -10,16 +10,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /// The main class of a JVM that simulates. It reads seeds, each with a mutant to turn on, and
 /// writes their outcomes.
 final class Worker {
-
-    private static final Duration STEP_LIMIT = Duration.ofSeconds(30);
 
     private Worker() {}
 
@@ -37,7 +33,7 @@ final class Worker {
                         loader.loadClass("concord.simulation.world.Simulation")
                                 .getConstructor()
                                 .newInstance();
-        Thread.ofPlatform().daemon().start(Worker::watch);
+        Thread.ofPlatform().daemon().start(new Watchdog());
         var seeds = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         var outcomes = new ObjectOutputStream(System.out);
         outcomes.flush();
@@ -56,21 +52,5 @@ final class Worker {
                 .filter(it -> it.getName().equals("Tenured Gen"))
                 .map(it -> it.getCollectionUsage())
                 .anyMatch(it -> it.getUsed() > it.getMax() / 4 * 3);
-    }
-
-    /// A thread that spins, or blocks while it is pinned, stops the whole simulation.
-    private static void watch() {
-        while (true) {
-            Optional<Long> before = Scheduler.find().map(Scheduler::trace);
-            java.util.concurrent.locks.LockSupport.parkNanos(STEP_LIMIT.toNanos());
-            Optional<Scheduler> stuck =
-                    Scheduler.find().filter(it -> before.equals(Optional.of(it.trace())));
-            if (stuck.isPresent()) {
-                System.err.println("A simulated thread has not given up the processor for 30 s:");
-                Stream.of(stuck.get().thread().getStackTrace())
-                        .forEach(it -> System.err.println("    " + it));
-                Runtime.getRuntime().halt(1);
-            }
-        }
     }
 }

@@ -76,10 +76,6 @@ final class Internals {
         TWIN.set(shell, twin);
     }
 
-    static boolean isBlocked(Thread thread) {
-        return (int) STATE.get(thread) == BLOCKED;
-    }
-
     static boolean isAtMonitor(Thread thread) {
         int state = (int) STATE.get(thread);
         return state == BLOCKED || state == UNBLOCKED || state == WAIT || state == TIMED_WAIT;

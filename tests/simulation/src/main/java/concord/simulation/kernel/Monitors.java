@@ -16,34 +16,10 @@ final class Monitors {
     }
 
     void afterStep(Task task) {
-        while (Internals.isBlocked(task.twin) && waitsForCollector(task)) {
-            resumeUnseen(task);
-        }
         if (!task.isAtMonitor && Internals.isAtMonitor(task.twin)) {
             task.isAtMonitor = true;
             waiting.add(task);
         }
-    }
-
-    /// The threads that process references share a few monitors with the program.
-    private static boolean waitsForCollector(Task task) {
-        String type = task.twin.getStackTrace()[0].getClassName();
-        return type.contains(".ref.") || type.contains("Cleaner");
-    }
-
-    /// Such a wait must leave no trace, so the step goes on.
-    private void resumeUnseen(Task task) {
-        while (!Internals.isSuccessor(task.twin)) {
-            Thread.onSpinWait();
-        }
-        Internals.takeSuccessors().stream()
-                .filter(it -> !it.equals(task.twin))
-                .forEach(successors::add);
-        List<Runnable> resume = new ArrayList<>();
-        task.interceptor = resume::add;
-        Internals.unblock(task.twin);
-        task.interceptor = null;
-        resume.forEach(Runnable::run);
     }
 
     void wakeSuccessors() {

@@ -1,7 +1,6 @@
 package concord.simulation.kernel;
 
 import java.util.Objects;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,7 @@ public final class Scheduler {
 
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
-    private static @Nullable Scheduler current;
+    static @Nullable Scheduler current;
 
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final Monitors monitors = new Monitors();
@@ -46,11 +45,6 @@ public final class Scheduler {
     /// The scheduler of the simulation in progress.
     public static Scheduler get() {
         return Objects.requireNonNull(current, "no simulation is running");
-    }
-
-    /// Like [#get], for a thread outside the simulation.
-    public static Optional<Scheduler> find() {
-        return Optional.ofNullable(current);
     }
 
     /// Whether the caller is part of a simulation, and not one of the JVM's own threads.
@@ -154,7 +148,7 @@ public final class Scheduler {
     }
 
     /// The thread that has the processor.
-    public Thread thread() {
+    Thread thread() {
         return running == null ? carrier : running.twin;
     }
 

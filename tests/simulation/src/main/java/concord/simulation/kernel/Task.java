@@ -1,7 +1,6 @@
 package concord.simulation.kernel;
 
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated thread, and the scheduler that the JDK knows it by.
@@ -17,9 +16,6 @@ final class Task implements Executor {
     final Thread shell;
     long stallNanos;
     boolean isAtMonitor;
-
-    /// Takes the next wake-up in place of the scheduler.
-    @Nullable Consumer<Runnable> interceptor;
 
     Task(
             Scheduler scheduler,
@@ -52,10 +48,6 @@ final class Task implements Executor {
 
     @Override
     public void execute(Runnable resume) {
-        if (interceptor == null) {
-            scheduler.wake(this, resume, stallNanos);
-        } else {
-            interceptor.accept(resume);
-        }
+        scheduler.wake(this, resume, stallNanos);
     }
 }

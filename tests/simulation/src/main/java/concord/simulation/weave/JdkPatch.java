@@ -1,5 +1,7 @@
 package concord.simulation.weave;
 
+import static java.lang.constant.ConstantDescs.MTD_void;
+
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -21,9 +23,11 @@ public final class JdkPatch {
 
     private static final String HOOKS = "kernel/JdkHooks";
     private static final String KERNEL = "concord/simulation/kernel";
+    private static final ClassDesc CONTINUATION = ClassDesc.of("jdk.internal.vm.Continuation");
     private static final String REWRITTEN =
-            "(java/(util/concurrent/.*|lang/(Thread|ThreadBuilders|VirtualThread|ref/Cleaner)|time/Clock.*"
-                    + "|security/SecureRandom|nio/file/Files|util/(Timer|TimerThread|Date|Random|ImmutableCollections))|jdk/internal/vm/ThreadContainers)\\.class";
+            "(java/(util/concurrent/.*|lang/(Thread|ThreadBuilders|VirtualThread|ref/(Cleaner|Reference))|time/Clock.*"
+                    + "|security/SecureRandom|nio/file/Files|util/(Timer|TimerThread|Date|Random|ImmutableCollections))"
+                    + "|jdk/internal/(vm/ThreadContainers|ref/(Cleaner|PhantomCleanable)))\\.class";
 
     private JdkPatch() {}
 
@@ -54,7 +58,8 @@ public final class JdkPatch {
                         "Scheduler",
                         "Scheduler$Event",
                         "SimulatedProcess",
-                        "Task")) {
+                        "Task",
+                        "Watchdog")) {
             write(
                     patch.resolve(KERNEL, name + ".class"),
                     Weaver.classFile(KERNEL + "/" + name).orElseThrow());
@@ -111,6 +116,19 @@ public final class JdkPatch {
                     });
         }
         weaver.skip("java/lang/VirtualThread.unblockVirtualThreads");
+        // These take monitors that the collector's real threads take too. A pinned thread waits for
+        // one without a step.
+        for (String method :
+                List.of(
+                        "java/lang/ref/Reference.enqueue",
+                        "jdk/internal/ref/Cleaner.create",
+                        "jdk/internal/ref/Cleaner.clean",
+                        "jdk/internal/ref/PhantomCleanable.<init>",
+                        "jdk/internal/ref/PhantomCleanable.clean",
+                        "jdk/internal/ref/PhantomCleanable.clear")) {
+            weaver.atEntry(method, code -> code.invokestatic(CONTINUATION, "pin", MTD_void));
+            weaver.atExit(method, code -> code.invokestatic(CONTINUATION, "unpin", MTD_void));
+        }
         // Only thread dumps read this registry, which is slow when all identity hashes are equal.
         weaver.returns("jdk/internal/vm/ThreadContainers.registerContainer", code -> code.aload(0));
         // A queue spins through the last microsecond of a wait, and here no time would pass.
