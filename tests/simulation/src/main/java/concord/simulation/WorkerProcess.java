@@ -28,6 +28,9 @@ final class WorkerProcess implements AutoCloseable {
                     "-XX:InlineSmallCode=700",
                     "-XX:LoopOptsCount=5",
                     "-XX:-UseSuperWord",
+                    // Compiled code must release each monitor, and give each exception its message.
+                    "-XX:-EliminateLocks",
+                    "-XX:-OmitStackTraceInFastThrow",
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:hashCode=2",
                     "-XX:+DisplayVMOutputToStderr",
@@ -40,17 +43,23 @@ final class WorkerProcess implements AutoCloseable {
 
     private record Running(Process process, ObjectInputStream outcomes) {}
 
-    private final List<String> command = new ArrayList<>();
+    private final List<String> command;
     private @Nullable Running running;
 
     /// @param arguments those of the [Worker]
     WorkerProcess(List<String> options, List<String> arguments) {
+        this.command = command(options, Worker.class, arguments);
+    }
+
+    /// The command line of a JVM that can simulate.
+    static List<String> command(List<String> options, Class<?> main, List<String> arguments) {
+        List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
         command.addAll(options);
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(arguments);
+        return command;
     }
 
     Outcome run(long seed, int mutant) {

@@ -129,6 +129,8 @@ public final class JdkPatch {
             weaver.atEntry(method, code -> code.invokestatic(CONTINUATION, "pin", MTD_void));
             weaver.atExit(method, code -> code.invokestatic(CONTINUATION, "unpin", MTD_void));
         }
+        // It would be the thread's id, which depends on earlier seeds. All identity hashes are 1.
+        weaver.returns("java/lang/VirtualThread.hashCode", CodeBuilder::iconst_1);
         // Only thread dumps read this registry, which is slow when all identity hashes are equal.
         weaver.returns("jdk/internal/vm/ThreadContainers.registerContainer", code -> code.aload(0));
         // A queue spins through the last microsecond of a wait, and here no time would pass.
