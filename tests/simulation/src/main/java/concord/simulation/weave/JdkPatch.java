@@ -1,5 +1,8 @@
 package concord.simulation.weave;
 
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import java.io.IOException;
@@ -9,6 +12,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +29,7 @@ public final class JdkPatch {
     private static final String KERNEL = "concord/simulation/kernel";
     private static final ClassDesc CONTINUATION = ClassDesc.of("jdk.internal.vm.Continuation");
     private static final String REWRITTEN =
-            "(java/(util/concurrent/.*|lang/(Thread|ThreadBuilders|VirtualThread|ref/(Cleaner|Reference))|time/Clock.*"
+            "(java/(util/concurrent/.*|lang/(Thread|ThreadBuilders|VirtualThread|invoke/MethodType|ref/(Cleaner|Reference))|time/Clock.*"
                     + "|security/SecureRandom|nio/file/Files|util/(Timer|TimerThread|Date|Random|ImmutableCollections))"
                     + "|jdk/internal/(vm/ThreadContainers|ref/(Cleaner|PhantomCleanable)))\\.class";
 
@@ -131,6 +135,17 @@ public final class JdkPatch {
         }
         // It would be the thread's id, which depends on earlier seeds. All identity hashes are 1.
         weaver.returns("java/lang/VirtualThread.hashCode", CodeBuilder::iconst_1);
+        // Lambdas are linked through a table of these types, which is slow with equal hashes.
+        Weaver.Code hashOfName =
+                code ->
+                        code.invokevirtual(CD_Class, "getName", MethodTypeDesc.of(CD_String))
+                                .invokevirtual(CD_String, "hashCode", MethodTypeDesc.of(CD_int));
+        weaver.in(
+                "java/lang/invoke/MethodType",
+                (method, it) ->
+                        method.endsWith(".hashCode") && it instanceof InvokeInstruction
+                                ? hashOfName
+                                : null);
         // Only thread dumps read this registry, which is slow when all identity hashes are equal.
         weaver.returns("jdk/internal/vm/ThreadContainers.registerContainer", code -> code.aload(0));
         // A queue spins through the last microsecond of a wait, and here no time would pass.

@@ -125,6 +125,7 @@ final class ProgramRules {
         weaver.redirectTo("java/nio/channels/SocketChannel.open", hooks + ".openSocket");
         weaver.redirect("java/net/Socket", hooks, "connect");
         weaver.skip(RAFT + "config/NetworkSettings.requireFreePort");
+        weaver.skip(CLIENT + "Network.configureNetty");
         weaver.returns(CLIENT + "Network.loop", code -> code.aconst_null());
         weaver.skip(CLIENT + "Network.leave");
         weaver.returns(

@@ -219,9 +219,10 @@ final class Weaver {
         return entries.containsKey(name)
                 || exits.containsKey(name)
                 || isMarked(name)
-                || method.code().stream()
-                        .flatMap(CodeModel::elementStream)
-                        .anyMatch(it -> replacement(name, it, own) != null);
+                || (!(own.isEmpty() && calls.isEmpty())
+                        && method.code().stream()
+                                .flatMap(CodeModel::elementStream)
+                                .anyMatch(it -> replacement(name, it, own) != null));
     }
 
     private void write(CodeBuilder code, String method, CodeModel body, List<Rule> own) {
