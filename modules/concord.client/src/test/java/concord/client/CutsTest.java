@@ -43,8 +43,8 @@ class CutsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /// Shorter than the 15 seconds after which keepalive detects a silent peer.
-    private static final Duration BEFORE_SIGNS_OF_LIFE = Duration.ofSeconds(10);
+    /// Shorter than the 40 seconds after which keepalive detects a silent peer.
+    private static final Duration BEFORE_SIGNS_OF_LIFE = Duration.ofSeconds(25);
 
     private static final int CUTS = 6;
 
@@ -248,7 +248,7 @@ class CutsTest {
     @Test
     @Tag("long")
     void aWatchLeavesAServerThatNeverSpeaks() {
-        try (Watcher watcher = quick().watch(Watch.key("key"))) {
+        try (Watcher watcher = connected().watch(Watch.key("key"))) {
             proxies.other().drop(true);
             proxies.one().cut();
             concord.store().put("key", Value.of(1));
@@ -262,7 +262,7 @@ class CutsTest {
     @Test
     @Tag("long")
     void aWatchThatWasInterruptedLeavesAServerThatNeverSpeaks() {
-        try (Watcher watcher = quick().watch(Watch.key("key"))) {
+        try (Watcher watcher = connected().watch(Watch.key("key"))) {
             Thread.currentThread().interrupt();
             assertThrows(ConcordException.Unavailable.class, watcher::next);
             assertTrue(Thread.interrupted());
@@ -272,10 +272,10 @@ class CutsTest {
         }
     }
 
-    /// Returns a connected store with a short timeout.
-    private Store quick() {
+    /// The store's timeout limits only the start of a watch, and not its moves.
+    private Store connected() {
         assertTrue(client.status().ready());
-        return client.store().timeout(Duration.ofSeconds(3));
+        return client.store();
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,17 +86,25 @@ class GoAwayTest {
     }
 
     /// The member drains a refused connection for longer than the client waits to dial again.
+    ///
+    /// The refused call ends by a jump of the client's clock. A real deadline could fall between an
+    /// attempt and its refusal, and the call would time out.
     @Test
     @Tag("long")
     void aRefusedClientGetsInOnceThereIsRoom() {
+        AtomicLong skipped = new AtomicLong();
         try (Concord member = Concord.inMemory();
                 Served server = Served.over(member, Map.of("http.connections-max", "1"));
-                Client late = Client.connect(server.address())) {
+                Client late =
+                        Client.builder(server.address())
+                                .clock(() -> System.nanoTime() + skipped.get())
+                                .connect()) {
             try (Client first = Client.connect(server.address())) {
                 first.store().timeout(Await.PATIENCE).put("key", Value.of(1));
-                assertThrows(
-                        ConcordException.Unavailable.class,
-                        () -> late.store().timeout(Duration.ofSeconds(3)).get("key"));
+                var store = late.store().timeout(Await.PATIENCE);
+                CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS)
+                        .execute(() -> skipped.set(Await.PATIENCE.toNanos()));
+                assertThrows(ConcordException.Unavailable.class, () -> store.get("key"));
             }
 
             assertTrue(late.store().timeout(Await.PATIENCE).get("key").isPresent());

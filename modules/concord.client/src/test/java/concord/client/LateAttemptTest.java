@@ -47,6 +47,7 @@ class LateAttemptTest extends OperationHook {
     private final CompletableFuture<Boolean> held = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private volatile boolean holdsAll;
     private volatile @Nullable ConcordException veto;
 
     private Concord concord;
@@ -79,7 +80,7 @@ class LateAttemptTest extends OperationHook {
         if (call.arrival().entrance() != Arrival.Entrance.GRPC) {
             return Observation.NONE;
         }
-        if (holdsNext.getAndSet(false)) {
+        if (holdsNext.getAndSet(false) || holdsAll) {
             held.complete(true);
             released.join();
             Thread.interrupted(); // a member that is cut off does not see the connection close
@@ -107,6 +108,16 @@ class LateAttemptTest extends OperationHook {
 
     private void leaveAnAttemptBehind(Runnable call) {
         leaveAnAttemptBehind(() -> {}, call);
+    }
+
+    /// On a busy machine, the client doubts its connection and makes a second attempt on another.
+    /// That one is held too, or the write would succeed.
+    private void letAWriteTimeOut() {
+        Store hurried = store.timeout(Duration.ofMillis(900));
+        holdsAll = true;
+        assertThrows(ConcordException.Timeout.class, () -> hurried.put("x", Value.of("old")));
+        held.join();
+        holdsAll = false;
     }
 
     private void release() {
@@ -198,10 +209,7 @@ class LateAttemptTest extends OperationHook {
 
     @Test
     void aWriteThatHasTimedOutDoesNotOverwriteALaterOneOfItsThread() throws InterruptedException {
-        Store hurried = store.timeout(Duration.ofMillis(900));
-        holdsNext.set(true);
-        assertThrows(ConcordException.Timeout.class, () -> hurried.put("x", Value.of("old")));
-        held.join();
+        letAWriteTimeOut();
         Thread other = Thread.startVirtualThread(() -> store.put("y", Value.of(1)));
         other.join();
         store.put("x", Value.of("new"));
@@ -214,10 +222,7 @@ class LateAttemptTest extends OperationHook {
     @Test
     @Tag("long")
     void neitherDoesItIfTheClientHasChangedItsSessionMeanwhile() throws InterruptedException {
-        Store hurried = store.timeout(Duration.ofMillis(900));
-        holdsNext.set(true);
-        assertThrows(ConcordException.Timeout.class, () -> hurried.put("x", Value.of("old")));
-        held.join();
+        letAWriteTimeOut();
         clientsClock.advance(Duration.ofMinutes(1));
         Thread.startVirtualThread(() -> store.put("y", Value.of(1))).join();
         store.put("x", Value.of("new"));
@@ -230,10 +235,7 @@ class LateAttemptTest extends OperationHook {
     @Test
     @Tag("long")
     void aThreadWhoseWriteHasTimedOutGoesOnAfterAnEviction() {
-        Store hurried = store.timeout(Duration.ofMillis(900));
-        holdsNext.set(true);
-        assertThrows(ConcordException.Timeout.class, () -> hurried.put("x", Value.of("old")));
-        held.join();
+        letAWriteTimeOut();
         letAllRecordsExpire();
         store.put("x", Value.of("new"));
 
