@@ -9,6 +9,7 @@ import concord.core.Concord;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.Value;
+import concord.raft.Calm;
 import concord.raft.RaftEngineProvider;
 import concord.raft.cluster.Endpoint;
 import concord.raft.message.Handshake;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Fixed members use their secret, and speak plaintext only in a cluster that has run without it.
 @Tag("long")
-@Timeout(120)
+@Timeout(300)
 class OpenClusterTest {
 
     private static final String SECRET = "cluster.secret=7c41e0b95ad2486f93b1";
@@ -257,7 +258,7 @@ class OpenClusterTest {
 
     private Settings settings(int number, String... more) {
         String founders = "n0@" + address(0) + ",n1@" + address(1);
-        Map<String, String> texts = new HashMap<>();
+        Map<String, String> texts = new HashMap<>(Calm.SETTINGS);
         texts.put("node.id", "n" + number);
         texts.put("data.dir", directory.resolve("n" + number).toString());
         texts.put("raft.port", ports.get(number).toString());

@@ -115,6 +115,8 @@ class SecretTlsTest {
     @Test
     @Tag("long")
     void aMemberWithAWrongSecretStaysOutAndSaysWhy() {
+        // The first handshake of a JVM can take longer than the member waits.
+        assertThrows(SSLException.class, () -> meet(tls(OLD), tls(NEW)));
         try (Concord one = Concord.open(settings(0, Map.of("cluster.secret", OLD)))) {
             Settings wrong =
                     settings(1, Map.of("cluster.secret", NEW, "cluster.open-timeout", "6s"));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Value;
+import concord.raft.Calm;
 import concord.raft.Directories;
 import concord.raft.disk.RepairAdvice;
 import java.io.IOException;
@@ -121,6 +122,8 @@ class FreshStartTest {
     @Test
     void notForVotersThatWerePutBack() throws IOException {
         try (Fleet fleet = new Fleet(directory)) {
+            // The refused starts ask only briefly, and must find b and c with a leader.
+            Calm.SETTINGS.forEach(fleet::set);
             fleet.start("a", "b", "c").awaitRest(3);
             fleet.stop("a", "b", "c");
             for (String name : List.of("b", "c")) {
