@@ -29,9 +29,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ElectionTest {
 
+    /// Longer than a test may take, so that no leadership depends on a renewal.
+    private static final Duration LONG = Duration.ofHours(1);
+
     private final Concord concord = Concord.inMemory();
     private final Store store = concord.store();
-    private final Election election = new Election(store, "boss", Duration.ofSeconds(6));
+    private final Election election = new Election(store, "boss", LONG);
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
 
     @AfterEach
@@ -168,9 +171,11 @@ class ElectionTest {
         }
     }
 
+    /// It waits out the TTL, and the lease must last until the work has begun.
     @Test
+    @Tag("long")
     void aCandidateStaysOutUntilItsWorkHasReturned() throws InterruptedException {
-        Election quick = new Election(store, "boss", Duration.ofSeconds(1));
+        Election quick = new Election(store, "boss", Duration.ofSeconds(3));
         try (Candidacy stuck =
                 quick.nominate("a", _ -> events.add("won"), () -> events.add("lost"))) {
             assertEquals("won", events.take());
@@ -220,7 +225,7 @@ class ElectionTest {
     void nestedWorkLeavesTheInterruptOfTheOuterWork() throws InterruptedException {
         try (Candidacy outer = nominate("a");
                 Candidacy inner =
-                        new Election(store, "deputy", Duration.ofSeconds(6))
+                        new Election(store, "deputy", LONG)
                                 .nominate("b", _ -> events.add("b won"), () -> {})) {
             List<String> both = List.of(events.take(), events.take());
             assertEquals(Set.of("a won", "b won"), Set.copyOf(both));

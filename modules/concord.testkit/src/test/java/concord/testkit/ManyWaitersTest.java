@@ -48,7 +48,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManyWaitersTest {
 
     private static final Duration TTL = Duration.ofSeconds(30);
+
+    /// Also the TTL where requests are counted, since renewals would grow with the time taken.
     private static final Duration LONG = Duration.ofMinutes(10);
+
     private static final long ROUND_TRIP_NANOS = 200_000;
 
     private final Concord concord = Concord.inMemory();
@@ -151,7 +154,7 @@ class ManyWaitersTest {
                         _ ->
                                 () ->
                                         hold(
-                                                new Semaphore(client, "pool", 2, TTL)
+                                                new Semaphore(client, "pool", 2, LONG)
                                                         .acquire(LONG)
                                                         .orElseThrow(),
                                                 holders,
@@ -164,7 +167,7 @@ class ManyWaitersTest {
     @ValueSource(ints = {10, 100, 1000})
     @Tag("long")
     void readersAndWritersShareTheirWatch(int callers) throws Exception {
-        ReadWriteLock lock = new ReadWriteLock(client, "table", TTL);
+        ReadWriteLock lock = new ReadWriteLock(client, "table", LONG);
         AtomicInteger holders = new AtomicInteger();
 
         List<Integer> seen =
@@ -184,7 +187,7 @@ class ManyWaitersTest {
 
     @Test
     void moreReadersThanThereAreSlotsNeedNoTimeout() throws Exception {
-        ReadWriteLock lock = new ReadWriteLock(client, "table", TTL);
+        ReadWriteLock lock = new ReadWriteLock(client, "table", LONG);
 
         together(
                 300,
