@@ -12,7 +12,7 @@ tests:
         values: "1x20"
       - series: 'up{job="concord", instance="n2"}'
         values: "1x8 0x12"
-      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+      - series: 'concord_raft_has_leader{job="concord", instance="n1"}'
         values: "1x20"
     alert_rule_test:
       - eval_time: 2m
@@ -67,9 +67,9 @@ tests:
   - name: nobody leads
     interval: 15s
     input_series:
-      - series: 'concord_raft_is_leader{job="concord", instance="n1"}'
+      - series: 'concord_raft_has_leader{job="concord", instance="n1"}'
         values: "1x4 0x16"
-      - series: 'concord_raft_is_leader{job="concord", instance="n2"}'
+      - series: 'concord_raft_has_leader{job="concord", instance="n2"}'
         values: "0x20"
     alert_rule_test:
       - eval_time: 1m
@@ -459,6 +459,8 @@ tests:
         values: "1x30"
       - series: 'concord_raft_is_leader{job="concord", cluster="a", instance="n1"}'
         values: "1x30"
+      - series: 'concord_raft_has_leader{job="concord", cluster="a", instance="n1"}'
+        values: "1x30"
       - series: 'concord_cluster_failure_tolerance{job="concord", cluster="a", instance="n1"}'
         values: "1x30"
       - series: 'concord_state_mismatches_total{job="concord", cluster="a", instance="n1"}'
@@ -482,6 +484,8 @@ tests:
       - series: 'up{job="concord", cluster="b", instance="n1"}'
         values: "1x30"
       - series: 'concord_raft_is_leader{job="concord", cluster="b", instance="n1"}'
+        values: "0x30"
+      - series: 'concord_raft_has_leader{job="concord", cluster="b", instance="n1"}'
         values: "0x30"
       - series: 'concord_cluster_failure_tolerance{job="concord", cluster="b", instance="n1"}'
         values: "-1x30"

@@ -48,9 +48,8 @@ groups:
           runbook_url: docs/runbook.md#concordmultipleleaders
 
       # The leader itself may not be scraped.
-      # Fallback for 0.7.0: its members say only whether they lead.
       - alert: ConcordNoLeader
-        expr: max by (cluster) (concord_raft_has_leader{job="concord"} or concord_raft_is_leader{job="concord"}) == 0
+        expr: max by (cluster) (concord_raft_has_leader{job="concord"}) == 0
         for: 15s
         labels:
           severity: critical
