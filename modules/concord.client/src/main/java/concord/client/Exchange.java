@@ -96,7 +96,7 @@ final class Exchange {
                 this,
                 connection.newCall(method, all),
                 headers,
-                attempt.mayLackOwnWrites() ? StrongReads.of(request) : request,
+                request,
                 hasOneResponse);
     }
 

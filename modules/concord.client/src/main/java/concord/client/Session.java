@@ -202,13 +202,7 @@ final class Session {
 
     private static long open(Exchange exchange) {
         var request = OpenSessionRequest.getDefaultInstance();
-        long id = exchange.ask(SessionGrpc.getOpenMethod(), request, null).getId();
-        // Fallback for 0.7.0: in a new cluster it answers 0 until all members have reported.
-        if (id == 0) {
-            throw Failures.unavailable(
-                    "the cluster has no sessions yet: start all its members, or upgrade them");
-        }
-        return id;
+        return exchange.ask(SessionGrpc.getOpenMethod(), request, null).getId();
     }
 
     private ConcordException notOpened() {

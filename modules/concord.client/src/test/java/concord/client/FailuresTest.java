@@ -56,7 +56,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -279,51 +278,6 @@ class FailuresTest {
             client.store().leases().revoke(1);
         } finally {
             other.shutdownNow();
-        }
-    }
-
-    @Test
-    void aWriteWaitsForTheSessionsOfANewClusterOfTheLastRelease() throws Exception {
-        AtomicLong session = new AtomicLong();
-        AtomicInteger opened = new AtomicInteger();
-        AtomicInteger written = new AtomicInteger();
-        Server forming =
-                server(
-                        new SessionGrpc.SessionImplBase() {
-                            @Override
-                            public void open(
-                                    OpenSessionRequest request,
-                                    StreamObserver<OpenSessionResponse> answer) {
-                                answer.onNext(
-                                        OpenSessionResponse.newBuilder()
-                                                .setId(session.get())
-                                                .build());
-                                answer.onCompleted();
-                                opened.incrementAndGet();
-                            }
-                        },
-                        new LeaseGrpc.LeaseImplBase() {
-                            @Override
-                            public void revoke(
-                                    RevokeRequest request, StreamObserver<RevokeResponse> answer) {
-                                written.incrementAndGet();
-                                answer.onNext(RevokeResponse.getDefaultInstance());
-                                answer.onCompleted();
-                            }
-                        });
-        try (Client client = Client.connect("http://127.0.0.1:" + forming.getPort())) {
-            Store store = client.store().timeout(Await.PATIENCE);
-            var write =
-                    CompletableFuture.runAsync(
-                            () -> store.leases().revoke(1), Thread::startVirtualThread);
-            Await.until("it has asked again", () -> opened.get() > 1 || write.isDone());
-            assertEquals(0, written.get());
-
-            session.set(7);
-            write.join();
-            assertEquals(1, written.get());
-        } finally {
-            forming.shutdownNow();
         }
     }
 

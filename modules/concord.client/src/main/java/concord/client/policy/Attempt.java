@@ -30,7 +30,6 @@ public final class Attempt {
     private final Link link;
     private final long timeoutNanos;
     private final boolean isProbe;
-    private final boolean mayLackOwnWrites;
 
     /// Each earlier attempt that was abandoned doubles the time of this one, so that a slow call
     /// finishes in the end.
@@ -38,19 +37,12 @@ public final class Attempt {
 
     private boolean isIdle;
 
-    Attempt(
-            Operation operation,
-            Link link,
-            long now,
-            long timeoutNanos,
-            boolean isProbe,
-            boolean mayLackOwnWrites) {
+    Attempt(Operation operation, Link link, long now, long timeoutNanos, boolean isProbe) {
         this.operation = operation;
         this.link = link;
         this.startNanos = now;
         this.timeoutNanos = timeoutNanos;
         this.isProbe = isProbe;
-        this.mayLackOwnWrites = mayLackOwnWrites;
         this.doublings = Math.min(operation.abandoned(), MOST_DOUBLINGS);
     }
 
@@ -61,11 +53,6 @@ public final class Attempt {
     /// The time for the response, or for the first of a stream.
     public long timeoutNanos() {
         return timeoutNanos;
-    }
-
-    /// Whether the member may lack writes of this client, so that a read must be strong.
-    public boolean mayLackOwnWrites() {
-        return mayLackOwnWrites;
     }
 
     boolean isProbe() {

@@ -27,15 +27,9 @@ public final class Policy {
 
     private static final long CONNECTING_NANOS = SECONDS.toNanos(2);
 
-    /// Many election timeouts, after which a leader without a majority has stepped down.
-    private static final long DEPOSED_NANOS = SECONDS.toNanos(10);
-
     private final int endpoints;
     private final RandomGenerator jitter;
     private final Failover failover;
-
-    /// When a write was last acknowledged.
-    private long writtenNanos;
 
     /// @param endpoints the number of endpoints
     /// @param jitter spreads the pauses between attempts
@@ -43,7 +37,6 @@ public final class Policy {
         this.endpoints = endpoints;
         this.jitter = jitter;
         this.failover = new Failover(endpoints, now);
-        this.writtenNanos = now - DEPOSED_NANOS;
     }
 
     /// Returns what an operation does now: at its start, and after a pause, a probe or a failure.
@@ -93,23 +86,13 @@ public final class Policy {
         return endpoints > 1 ? Math.max(left / 2, Math.min(left, TELLING_TIMEOUT_NANOS)) : left;
     }
 
-    /// A new connection may lead to a leader that is cut off and has not noticed yet. That leader
-    /// would lack the writes that the client has just made through another member.
     private Attempt attempt(Operation operation, long timeoutNanos, boolean isProbe, long now) {
-        Link link = failover.current();
-        boolean mayLackOwnWrites =
-                link.number() > 0
-                        && now - writtenNanos < DEPOSED_NANOS
-                        && link.ageNanos(now) < DEPOSED_NANOS;
-        return new Attempt(operation, link, now, timeoutNanos, isProbe, mayLackOwnWrites);
+        return new Attempt(operation, failover.current(), now, timeoutNanos, isProbe);
     }
 
     /// An attempt has had a response.
     public void answered(Attempt attempt, long now) {
         attempt.link().heard(now);
-        if (attempt.operation.repeat().isWrite() && !attempt.isProbe()) {
-            writtenNanos = now;
-        }
     }
 
     /// A probe has had a response. If its member is not ready, other connections get a moment to

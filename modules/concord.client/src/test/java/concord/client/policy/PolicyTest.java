@@ -154,18 +154,4 @@ class PolicyTest {
             policy.checked(slow.link(), true, now);
         }
     }
-
-    @Test
-    void readsOnANewConnectionAreStrongForTenSecondsAfterAWrite() {
-        Attempt write = send(operation(Repeat.SAME_WRITE));
-        policy.answered(write, now);
-        Operation read = operation(Repeat.READ);
-        Attempt before = send(read);
-        policy.failed(before, fault(Fault.Kind.UNAVAILABLE, true, false), now);
-
-        assertFalse(before.mayLackOwnWrites());
-        assertTrue(send(read).mayLackOwnWrites());
-        now += 10_000 * MILLISECOND;
-        assertFalse(send(operation(Repeat.READ)).mayLackOwnWrites());
-    }
 }
