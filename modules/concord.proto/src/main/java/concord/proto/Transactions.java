@@ -1,6 +1,5 @@
 package concord.proto;
 
-import concord.core.Mutation;
 import concord.core.Operation;
 import concord.core.Txn;
 import concord.core.TxnResult;
@@ -44,22 +43,14 @@ public final class Transactions {
     }
 
     /// The request that a message has.
-    ///
-    /// @param hasTicket whether it is a write of a session
-    public static KeyRequest.Execute request(TxnRequest message, boolean hasTicket) {
+    public static KeyRequest.Execute request(TxnRequest message) {
         Txn txn = txn(message);
         boolean isPlain = txn.compares().isEmpty() && txn.failure().isEmpty();
         if (message.getBulk() && !isPlain) {
             throw Unknown.request(
                     "a bulk has compares or a failure branch; leave them out, or send a transaction");
         }
-        // Fallback for 0.7.0: its Java client sends the write of one key like this.
-        boolean isSingle =
-                !message.hasBulk()
-                        && hasTicket
-                        && txn.idempotencyKey().isEmpty()
-                        && KeyRequest.only(txn) instanceof Mutation<?>;
-        return new KeyRequest.Execute(txn, message.getBulk() || isSingle);
+        return new KeyRequest.Execute(txn, message.getBulk());
     }
 
     /// The transaction that a message has.

@@ -201,7 +201,7 @@ class MessagesTest {
     @Test
     void aBulkCanHaveAnIdempotencyKey() {
         var bulk = new KeyRequest.Execute(Txn.of(Delete.of("a")).once("key"), true);
-        assertEquals(bulk, Transactions.request(Transactions.message(bulk), false));
+        assertEquals(bulk, Transactions.request(Transactions.message(bulk)));
     }
 
     @Test

@@ -183,7 +183,7 @@ final class KvService {
     }
 
     private TxnResponse txn(Call call, TxnRequest request) {
-        KeyRequest.Execute execute = Transactions.request(request, call.receipt() != null);
+        KeyRequest.Execute execute = Transactions.request(request);
         Txn txn = execute.txn();
         StoreFacade store = (StoreFacade) resolver.store(call);
         TxnResult result;

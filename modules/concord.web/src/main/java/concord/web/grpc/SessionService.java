@@ -94,7 +94,7 @@ final class SessionService {
     }
 
     private Begun begin(Call call, PipelineRequest.Write write, Receipt receipt) {
-        KeyRequest.Execute execute = Transactions.request(write.getTxn(), true);
+        KeyRequest.Execute execute = Transactions.request(write.getTxn());
         Arrival arrival = call.arrival();
         if (write.hasTraceparent()) {
             TraceContext own =
