@@ -23,7 +23,7 @@ public record HealthReport(
 
     /// Assumed for a member that has not reported yet.
     public static final HealthReport UNREPORTED =
-            new HealthReport("", false, "", false, 0, -1, Standing.UNREPORTED);
+            new HealthReport("", false, "", false, 0, -1, new Standing(0, false, -1, false));
 
     /// Whether it may be given a vote.
     public boolean canServe() {

@@ -12,9 +12,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /// @param isCommitOverdue see [Watchdog#isCommitOverdue]
 public record Standing(long term, boolean isFollower, long orphanedAt, boolean isCommitOverdue) {
 
-    /// Gives no reason to replace a leader, nor this member if it leads.
-    public static final Standing UNREPORTED = new Standing(0, false, -1, false);
-
     void writeTo(ObjectNode object) {
         object.put("term", term)
                 .put("follower", isFollower)
@@ -22,7 +19,6 @@ public record Standing(long term, boolean isFollower, long orphanedAt, boolean i
                 .put("commitOverdue", isCommitOverdue);
     }
 
-    /// A member of 0.7.0 sends none of these fields, which gives [#UNREPORTED].
     static Standing read(JsonNode object) {
         return new Standing(
                 object.path("term").asLong(),

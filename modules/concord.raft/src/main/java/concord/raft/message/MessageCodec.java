@@ -8,7 +8,6 @@ import concord.core.Member;
 import concord.core.Role;
 import concord.core.request.Seating;
 import concord.core.value.FailureDetail;
-import concord.core.value.FailurePhrase;
 import concord.raft.cluster.ClusterProposal;
 import concord.raft.cluster.Endpoint;
 import concord.raft.cluster.Json;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// The JSON of each [Message] and [Reply], which members of the last release must understand. A
 /// message names its type in the field `do`, and a reply in `type`. [Reply.Received] has no bytes.
@@ -67,7 +65,7 @@ public final class MessageCodec {
         return switch (reply) {
             case Reply.Received() -> new byte[0];
             case Reply.Done() -> typed("done", Json.object());
-            case Reply.NotLeader() -> typed("moved", Json.object().put("moved", true));
+            case Reply.NotLeader() -> typed("moved", Json.object());
             case Reply.Failed it -> {
                 ObjectNode json = Json.object();
                 ObjectNode error =
@@ -159,7 +157,7 @@ public final class MessageCodec {
             return new Reply.Received();
         }
         JsonNode json = Json.read(bytes);
-        String type = json.has("type") ? json.path("type").asText() : typeByFields(json);
+        String type = json.path("type").asText();
         return switch (type) {
             case "done" -> new Reply.Done();
             case "moved" -> new Reply.NotLeader();
@@ -188,32 +186,12 @@ public final class MessageCodec {
         };
     }
 
-    /// Fallback for 0.7.0: it sends no type, and tells replies apart by the field that each type is
-    /// named after. It takes any other reply for [Reply.Done], so it must be sent no new type.
-    private static String typeByFields(JsonNode json) {
-        return Stream.of(
-                        "error",
-                        "members",
-                        "hashes",
-                        "replaced",
-                        "backs",
-                        "standing",
-                        "leads",
-                        "moved")
-                .filter(json::has)
-                .findFirst()
-                .orElse(json.isEmpty() ? "done" : "");
-    }
-
     private static Reply.Failed failure(JsonNode error) {
-        ErrorCode code = ErrorCode.valueOf(error.path("code").asText());
-        String message = error.path("message").asText();
-        // Fallback for 0.7.0: it sends no detail.
-        FailureDetail detail =
-                error.has("detail")
-                        ? FailureDetail.named(error.path("detail").asText())
-                        : FailurePhrase.decode(code, message);
-        return new Reply.Failed(code, detail, message, error.path("unapplied").asBoolean());
+        return new Reply.Failed(
+                ErrorCode.valueOf(error.path("code").asText()),
+                FailureDetail.named(error.path("detail").asText()),
+                error.path("message").asText(),
+                error.path("unapplied").asBoolean());
     }
 
     private static ObjectNode verb(String name) {

@@ -16,7 +16,6 @@ import concord.raft.cluster.Peer;
 import concord.raft.cluster.Sighting;
 import concord.raft.disk.RepairAdvice;
 import concord.raft.health.HealthReport;
-import concord.raft.health.Standing;
 import concord.raft.message.Capabilities;
 import concord.raft.message.Handshake;
 import concord.raft.message.Introduction;
@@ -162,7 +161,7 @@ class StartInquiryTest {
                 handshake("a", CLUSTER, Introduction.NONE)
                         .with(
                                 Capabilities.UNREPORTED,
-                                new HealthReport("", false, "", false, 0, 8, Standing.UNREPORTED),
+                                new HealthReport("", false, "", false, 0, 8, HealthReport.UNREPORTED.standing()),
                                 "",
                                 Introduction.NONE));
         forAll(any -> {

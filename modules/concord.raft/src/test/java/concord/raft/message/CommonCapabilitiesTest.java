@@ -126,7 +126,7 @@ class CommonCapabilitiesTest {
                 new Handshake("n2", "test", "", "", List.of(), 3)
                         .with(
                                 new Capabilities(10, 10, 10),
-                                new HealthReport("p", true, "", false, 0, 0, Standing.UNREPORTED),
+                                new HealthReport("p", true, "", false, 0, 0, HealthReport.UNREPORTED.standing()),
                                 "",
                                 Introduction.NONE));
         assertEquals(

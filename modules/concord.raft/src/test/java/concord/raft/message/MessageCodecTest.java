@@ -72,7 +72,9 @@ class MessageCodecTest {
         assertArrayEquals(new byte[0], MessageCodec.encode(new Reply.Received()));
         assertEquals(new Reply.Received(), MessageCodec.reply(new byte[0]));
         pin("done", new Reply.Done(), "{}");
-        pin("moved", new Reply.NotLeader(), "{'moved':true}");
+        pin("moved", new Reply.NotLeader(), "{}");
+        assertEquals(
+                new Reply.NotLeader(), MessageCodec.reply(bytes("{'moved':true,'type':'moved'}")));
         pin(
                 "error",
                 new Reply.Failed(ErrorCode.NOT_FOUND, FailureDetail.NO_LEASE, "m", false),
@@ -115,18 +117,16 @@ class MessageCodecTest {
     @Test
     void anUnknownReplyIsRefused() {
         for (String json :
-                List.of("{'type':'queued'}", "{'type':'queued','moved':true}", "{'queued':1}")) {
+                List.of("{'type':'queued'}", "{'type':'queued','moved':true}", "{'queued':1}", "{}")) {
             assertThrows(
                     IllegalArgumentException.class, () -> MessageCodec.reply(bytes(json)), json);
         }
     }
 
     @Test
-    void onlyAFailureWithoutADetailIsDecodedFromItsWords() {
-        String words =
-                "{'error':{'code':'CONDITION_FAILED','message':'no learner at h:1 has caught up'";
-        assertEquals(FailureDetail.LEARNER_BEHIND, detail(words + "}}"));
-        assertEquals(FailureDetail.NONE, detail(words + ",'detail':'OF_A_LATER_RELEASE'}}"));
+    void aDetailOfALaterReleaseIsNone() {
+        String error = "{'code':'CONDITION_FAILED','detail':'OF_A_LATER_RELEASE','message':'m'}";
+        assertEquals(FailureDetail.NONE, detail("{'type':'error','error':" + error + "}"));
     }
 
     @Test
@@ -147,12 +147,11 @@ class MessageCodecTest {
         return FailureDetail.of(((Reply.Failed) MessageCodec.reply(bytes(json))).exception());
     }
 
-    /// @param json the reply without its type, as the last release sends and reads it
+    /// @param json the reply without its type
     private static void pin(String type, Reply reply, String json) {
         byte[] typed = Json.bytes(((ObjectNode) Json.read(bytes(json))).put("type", type));
         assertArrayEquals(typed, MessageCodec.encode(reply), json);
         assertEquals(reply, MessageCodec.reply(typed));
-        assertEquals(reply, MessageCodec.reply(bytes(json)));
     }
 
     private static byte[] bytes(String json) {

@@ -44,7 +44,7 @@ class MessageMatchingTest {
         assertEquals(
                 new TreeSet<>(
                         List.of(
-                                // The one decoder of stored replies, and of those of 0.7.0.
+                                // The one decoder of stored replies.
                                 "core/value/FailurePhrase",
                                 // The text of the JDK or the operating system, which has no finer
                                 // type.

@@ -4,7 +4,6 @@ import static concord.core.WriteOutcome.NOT_APPLIED;
 
 import concord.core.ConcordException;
 import concord.core.value.FailureDetail;
-import concord.core.value.FailurePhrase;
 import concord.raft.cluster.Membership;
 import concord.raft.cluster.Peer;
 import concord.raft.life.Timing;
@@ -59,8 +58,7 @@ final class MajorityCheck {
         throw FailureDetail.NO_MAJORITY
                 .mark(
                         new ConcordException.Unavailable(
-                                FailurePhrase.NO_MAJORITY.text()
-                                        + ": "
+                                "unhealthy cluster: "
                                         + String.join(
                                                 ", ", absent.values().stream().sorted().toList())
                                         + ", so this change would leave no majority."

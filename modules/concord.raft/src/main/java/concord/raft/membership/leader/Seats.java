@@ -4,7 +4,6 @@ import concord.core.ConcordException;
 import concord.core.request.Seat;
 import concord.core.request.Seating;
 import concord.core.value.FailureDetail;
-import concord.core.value.FailurePhrase;
 import concord.raft.cluster.Endpoint;
 import concord.raft.cluster.Membership;
 import concord.raft.cluster.Peer;
@@ -68,8 +67,7 @@ public final class Seats {
         if (isTaken) {
             throw FailureDetail.ADDRESS_TAKEN.mark(
                     new ConcordException.ConditionFailed(
-                            FailurePhrase.ADDRESS_TAKEN.text()
-                                    + " "
+                            "another member has the address "
                                     + address
                                     + "; remove it, or choose another"));
         }
@@ -91,8 +89,7 @@ public final class Seats {
         if (learner.isEmpty() || !caughtUp.contains(seat.name())) {
             throw FailureDetail.LEARNER_BEHIND.mark(
                     new ConcordException.ConditionFailed(
-                            FailurePhrase.LEARNER_BEHIND.text()
-                                    + " "
+                            "no learner at "
                                     + seat.address()
                                     + " has caught up; check that it runs, and retry"));
         }

@@ -33,7 +33,7 @@ public record LinkTrial(ClusterContext context, Watchdog watchdog) {
         return reached().thenApply(names -> String.join("\n", names).getBytes(UTF_8));
     }
 
-    /// Has all voters try their links, and blocks until they have. A member of 0.7.0 refuses.
+    /// Has all voters try their links, and blocks until they have.
     Succession.Unreachable run() {
         CompletableFuture<Set<String>> own = reached();
         Duration limit = limit().plus(context.timeout());

@@ -1,5 +1,7 @@
 package concord.raft.membership.succession;
 
+import static java.util.Objects.requireNonNull;
+
 import concord.raft.cluster.Configuration;
 import concord.raft.cluster.Membership;
 import concord.raft.cluster.Peer;
@@ -84,7 +86,7 @@ final class Succession {
                                 .allMatch(it -> it.term() == gone.term && it.orphanedAt() >= 0);
         Comparator<String> longestLog =
                 Comparator.comparingLong(
-                        id -> -gone.standings.getOrDefault(id, Standing.UNREPORTED).orphanedAt());
+                        id -> -requireNonNull(gone.standings.get(id)).orphanedAt());
         Comparator<String> inTurn =
                 Comparator.comparing((String id) -> id.compareTo(leader) < 0)
                         .thenComparing(id -> id);

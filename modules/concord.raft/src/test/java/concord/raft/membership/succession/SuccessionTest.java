@@ -37,10 +37,8 @@ class SuccessionTest {
         "abc,     a=hears b=7 c=7,     b",
         "abc,     a=9 b=7 c=7,         b",
         "abc,     a=leads b=7 c=7,     ''",
-        "abc,     a=old b=7 c=7,       ''",
         "abc,     b=7,                 ''",
         "abc,     b=7 c=hears,         ''",
-        "abc,     b=7 c=old,           ''",
         "abc,     b=7 c=later,         ''",
         "ab,      b=7,                 ''",
         "abcde,   b=7 c=7,             ''",
@@ -60,7 +58,6 @@ class SuccessionTest {
             case "leads" -> new Standing(TERM, false, -1, false);
             case "hears" -> new Standing(TERM, true, -1, false);
             case "later" -> new Standing(TERM + 1, true, 9, false);
-            case "old" -> Standing.UNREPORTED;
             default -> new Standing(TERM, true, Long.parseLong(answer), false);
         };
     }
@@ -82,7 +79,7 @@ class SuccessionTest {
     private HealthReport report(String answer) {
         boolean isStalled = answer.equals("stalled");
         long latency = isStalled ? 0 : Long.parseLong(answer);
-        return new HealthReport("", false, "", isStalled, latency, 0, Standing.UNREPORTED);
+        return new HealthReport("", false, "", isStalled, latency, 0, standing("hears"));
     }
 
     /// An answer lists the voters that a voter has reached, and itself if it keeps up.
