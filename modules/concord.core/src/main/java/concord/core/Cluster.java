@@ -91,7 +91,7 @@ public interface Cluster {
     /// @throws ConcordException.InvalidRequest if the cluster has [#MAX_INSTANCES] members or the
     ///   autopilot, or the address is invalid
     /// @throws ConcordException.ConditionFailed as [#add] does
-    /// @throws ConcordException.Unavailable as [#add] does, or if a member runs an older release
+    /// @throws ConcordException.Unavailable as [#add] does
     /// @since 0.8.0
     void addLearner(String id, String address);
 

@@ -2,6 +2,7 @@ package concord.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import concord.raft.message.Capabilities;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,14 +73,32 @@ class FormatsTest {
     }
 
     @Test
-    void noLearnerIsAddedWhileAMemberCouldLeadThatWouldGiveItAVote() {
+    void aMemberDoesNotStartBesideOneThatItsFirstWriteWouldStop() {
         try (Engines members = new Engines(directory, 2, Map.of())) {
-            members.open(Map.of("n1", NEW, "n2", OLD));
-            var refusal =
+            members.open(Map.of("n1", OLD, "n2", OLD));
+            members.ids().forEach(members::close);
+
+            var failure =
                     assertThrows(
-                            ConcordException.Unavailable.class,
-                            () -> members.of("n1").cluster().addLearner("n3", "127.0.0.1:1"));
-            assertTrue(refusal.reason().contains("confirmed by n2. Upgrade"), refusal::reason);
+                            CompletionException.class,
+                            () -> members.open(Map.of("n1", OLD - 1, "n2", OLD)));
+
+            var refusal = assertInstanceOf(ConcordException.OpenFailed.class, failure.getCause());
+            assertTrue(refusal.reason().contains("n1 is too old"), refusal::reason);
+            assertTrue(members.machine("n1").reachedFormat() < OLD);
+        }
+    }
+
+    @Test
+    void aMemberThatHasNotReportedHoldsNoFormatOfTheLastReleaseBack() {
+        try (Engines members = new Engines(directory, 3, Map.of())) {
+            members.open(Map.of("n1", NEW, "n2", NEW, "n3", NEW));
+            members.ids().forEach(members::close);
+
+            members.open(Map.of("n1", NEW, "n2", NEW));
+
+            members.add("n1", OLD, 0);
+            assertFalse(isAccepted(members, "n1"));
         }
     }
 

@@ -15,7 +15,6 @@ import concord.core.WriteOutcome;
 import concord.core.audit.AuditTrail;
 import concord.core.auth.AccessRole;
 import concord.core.command.AccessCommand;
-import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.command.Reply;
 import concord.core.machine.StoreMachine;
@@ -224,10 +223,7 @@ public final class LocalHandler implements Handler {
         creating.lock();
         try {
             calls.awaitBarrierToWrite(context);
-            // Fallback for 0.7.0: it knows no drafts, so all members build the index in one step.
-            boolean hasDraft =
-                    index.unique() && calls.engine().commandFormat() >= Codec.WHOLE_FORMAT;
-            if (!hasDraft || !draft(index, context)) {
+            if (!index.unique() || !draft(index, context)) {
                 return change(new Command.CreateIndex(index), context);
             }
         } finally {

@@ -8,7 +8,6 @@ import concord.core.auth.IssuedToken;
 import concord.core.auth.Secrets;
 import concord.core.auth.Token;
 import concord.core.command.AccessCommand;
-import concord.core.command.Codec;
 import concord.core.command.Reply;
 import concord.core.machine.AccessTable.Known;
 import concord.core.machine.StoreMachine;
@@ -52,9 +51,7 @@ public record LocalTokens(
     IssuedToken create(AccessRequest.CreateToken request, Context context) {
         String secret = newSecret();
         long ttlMillis = request.ttl().map(Lifetime::checked).map(Duration::toMillis).orElse(0L);
-        // Fallback for 0.7.0: it cannot read a date.
-        boolean hasDate = ttlMillis != 0 && calls.engine().commandFormat() >= Codec.WHOLE_FORMAT;
-        long dateMillis = hasDate ? wallClock.millis() + ttlMillis : 0;
+        long dateMillis = ttlMillis == 0 ? 0 : wallClock.millis() + ttlMillis;
         var command =
                 new AccessCommand.CreateToken(
                         request.name(),

@@ -2,7 +2,6 @@ package concord.core.store;
 
 import concord.core.ConcordException;
 import concord.core.Consistency;
-import concord.core.command.Codec;
 import concord.core.command.Command;
 import concord.core.machine.AttributeTable;
 import concord.core.machine.StoreMachine;
@@ -31,13 +30,10 @@ public record TokenRequirement(Calls calls, StoreMachine machine, boolean isEnab
     ///
     /// @throws ConcordException if the cluster cannot be written now
     public void record(Context context) {
-        // Fallback for 0.7.0: it would enforce the record after a downgrade, and cannot lift it.
-        if (calls.engine().commandFormat() >= Codec.WHOLE_FORMAT) {
-            try {
-                set(true, context);
-            } catch (ConcordException.ConditionFailed e) {
-                // another member was first
-            }
+        try {
+            set(true, context);
+        } catch (ConcordException.ConditionFailed e) {
+            // another member was first
         }
     }
 

@@ -22,19 +22,11 @@ import java.util.concurrent.CompletableFuture;
 final class LaggingCluster implements AutoCloseable {
 
     private final List<ByteBuffer> log = new ArrayList<>();
-    private final int format;
-    final LocalMember leader;
-    final LocalMember follower;
+    final LocalMember leader = member();
+    final LocalMember follower = member();
 
     /// The number of barriers that were not `eventual`.
     int barriers;
-
-    /// @param format the newest command format that all members read
-    LaggingCluster(int format) {
-        this.format = format;
-        this.leader = member();
-        this.follower = member();
-    }
 
     private LocalMember member() {
         return new LocalMember(
@@ -61,20 +53,17 @@ final class LaggingCluster implements AutoCloseable {
         private void catchUp() {
             while (applied < log.size()) {
                 ByteBuffer entry = log.get(applied).duplicate();
-                machine.apply(next(), format, entry);
+                machine.apply(next(), StoreMachine.COMMAND_FORMAT, entry);
             }
         }
 
         @Override
         public void propose(Proposal proposal, long patienceNanos) {
-            if (proposal.format() > format) {
-                throw new AssertionError("a member cannot read format " + proposal.format());
-            }
             catchUp();
             ByteBuffer entry = ByteBuffer.allocate(proposal.length());
             proposal.writeTo(entry);
             log.add(entry.flip());
-            machine.apply(next(), format, List.of(proposal));
+            machine.apply(next(), StoreMachine.COMMAND_FORMAT, List.of(proposal));
             proposal.complete();
         }
 

@@ -23,7 +23,6 @@ import concord.core.auth.Grant;
 import concord.core.auth.IssuedToken;
 import concord.core.auth.Permission;
 import concord.core.facade.AccessFacade;
-import concord.core.machine.StoreMachine;
 import concord.core.request.Attribute;
 import concord.core.request.ProtocolRequest;
 import concord.core.spi.Arrival;
@@ -43,14 +42,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rights change at the leader, and the next request goes to a member that has not heard of it.
-/// Format 8 is that of a cluster during an upgrade.
 @Timeout(60)
-@ParameterizedClass
-@ValueSource(ints = {8, StoreMachine.COMMAND_FORMAT})
 @SuppressWarnings("CheckReturnValue") // only a refusal matters
 class LaggingMemberTest {
 
@@ -82,14 +76,8 @@ class LaggingMemberTest {
                     Map.entry("grant", it -> it.store().leases().grant(Duration.ofHours(1))),
                     Map.entry("new token", it -> it.tokens().create("x", List.of("admin"))));
 
-    private final LaggingCluster cluster;
-    private final Access leader;
-
-    LaggingMemberTest(int format) {
-
-        this.cluster = new LaggingCluster(format);
-        this.leader = cluster.leader.access();
-    }
+    private final LaggingCluster cluster = new LaggingCluster();
+    private final Access leader = cluster.leader.access();
 
     @AfterEach
     void close() {

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A command that 0.7.0 would decide differently waits for format 9, and its log replays as it did.
+/// A command that format 8 decides differently needs format 9, and an older log replays as it did.
 class Format9Test {
 
     private static final Predicate IS_EARLY =

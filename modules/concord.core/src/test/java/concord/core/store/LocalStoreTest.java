@@ -105,7 +105,6 @@ class LocalStoreTest {
                         .map(it -> new Pending<>(it, reply -> reply, null))
                         .toList();
         machine.apply(new Position(1, 0, 0), Codec.FORMAT, puts);
-        engine.commandFormat = Codec.FORMAT;
         Store patient = store.timeout(Eventually.LIMIT.multipliedBy(2));
         var unique = creation(patient, Index.of("unique", "").asUnique());
         commit(1, nextProposal());

@@ -34,7 +34,6 @@ final class ScriptedEngine implements Engine {
     /// Thrown by every proposal, if set.
     volatile @Nullable ConcordException refusal;
 
-    int commandFormat;
     boolean takesBack;
     Optional<String> problem = Optional.empty();
 
@@ -59,11 +58,6 @@ final class ScriptedEngine implements Engine {
         CompletableFuture<Void> own = barrier.isDone() ? barrier : barrier.copy();
         handedOut.add(own);
         return own;
-    }
-
-    @Override
-    public int commandFormat() {
-        return commandFormat;
     }
 
     @Override

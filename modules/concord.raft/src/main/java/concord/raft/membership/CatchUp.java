@@ -93,6 +93,7 @@ final class CatchUp {
                 limit = refused;
             }
             if (!isJoining && limit.hasPassed()) {
+                health.learnCapabilities();
                 openWithoutLeader(refusal);
                 return;
             } else if (isJoining && quiet.hasPassed()) {

@@ -6,9 +6,7 @@ import concord.raft.health.HealthReport;
 import concord.raft.identity.StaleCopyDetector;
 import concord.raft.life.Lifecycle;
 import concord.raft.membership.bootstrap.Participant;
-import concord.raft.message.Capabilities;
 import concord.raft.message.CommittedMembers;
-import concord.raft.message.CommonCapabilities;
 import concord.raft.message.Handshake;
 import concord.raft.message.Introduction;
 import concord.raft.replication.ClusterContext;
@@ -68,7 +66,7 @@ final class Handshakes {
                 new HealthReport(
                         process,
                         !life.canServe(),
-                        replica.probe().or(this::veto).orElse(""),
+                        replica.probe().orElse(""),
                         replica.watchdog().isStalled(),
                         replica.watchdog().latencyMillis(),
                         log.committed(),
@@ -81,17 +79,6 @@ final class Handshakes {
                         status.noLeaderReason().orElse(""),
                         staleCopies.introduceTo(request.from()));
         return autopilotZone.map(own::withAutopilot).orElse(own);
-    }
-
-    /// Fallback for 0.7.0: its leader ignores `cluster.learner`, but gives no vote to a member that
-    /// reports a problem.
-    private Optional<String> veto() {
-        CommonCapabilities common = replica.common();
-        return !common.own().mayVote()
-                        && context.isMember()
-                        && common.now().commandFormat() < Capabilities.NON_VOTER_FORMAT
-                ? Optional.of("it has cluster.learner, which not all members know; upgrade them")
-                : Optional.empty();
     }
 
     private Handshake asMember() {

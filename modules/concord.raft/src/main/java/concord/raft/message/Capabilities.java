@@ -18,10 +18,7 @@ public record Capabilities(
 
     /// The oldest peer that a member talks to, as the command format that it reads. A member that
     /// has not reported is taken to read this format, and one that reports less is refused.
-    public static final int OLDEST_PEER_FORMAT = 8;
-
-    /// The command format from which a leader knows that some learners never get a vote.
-    public static final int NON_VOTER_FORMAT = 9;
+    public static final int OLDEST_PEER_FORMAT = 9;
 
     /// Assumed for a member that has not reported yet.
     public static final Capabilities UNREPORTED =

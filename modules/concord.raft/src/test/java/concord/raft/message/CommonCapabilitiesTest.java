@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The newest format that all members read, and the smallest of their limits.
 class CommonCapabilitiesTest {
 
-    private static final Capabilities OWN = new Capabilities(10, 1000, 5000);
+    private static final Capabilities OWN = new Capabilities(11, 1000, 5000);
 
     private final AtomicInteger reached = new AtomicInteger();
     private final CommonCapabilities common = new CommonCapabilities("n1", OWN, reached::get);
@@ -40,26 +40,26 @@ class CommonCapabilitiesTest {
 
     @Test
     void beforeTheMembersAreKnownOnlyTheAssumedFormatIs() {
-        assertEquals(new Capabilities(8, 1000, 5000), common.now());
-        common.heard("n2", new Capabilities(9, 900, 5000));
-        assertEquals(new Capabilities(8, 1000, 5000), common.now());
+        assertEquals(new Capabilities(9, 1000, 5000), common.now());
+        common.heard("n2", new Capabilities(10, 900, 5000));
+        assertEquals(new Capabilities(9, 1000, 5000), common.now());
     }
 
     @Test
     void aMemberThatWasNotHeardReadsTheAssumedFormatAndNamesNoLimits() {
         common.members(List.of("n1", "n2", "n3"));
-        common.heard("n2", new Capabilities(9, 900, 7000));
-        assertEquals(new Capabilities(8, 900, 5000), common.now());
-        common.heard("n3", new Capabilities(11, 2000, 4000));
-        assertEquals(new Capabilities(9, 900, 4000), common.now());
+        common.heard("n2", new Capabilities(10, 900, 7000));
+        assertEquals(new Capabilities(9, 900, 5000), common.now());
+        common.heard("n3", new Capabilities(12, 2000, 4000));
+        assertEquals(new Capabilities(10, 900, 4000), common.now());
     }
 
     @Test
     void aMembersLatestReportAppliesUntilItIsRemoved() {
         common.members(List.of("n1", "n2"));
-        common.heard("n2", new Capabilities(9, 900, 5000));
-        common.heard("n2", new Capabilities(10, 800, 5000));
-        assertEquals(new Capabilities(10, 800, 5000), common.now());
+        common.heard("n2", new Capabilities(10, 900, 5000));
+        common.heard("n2", new Capabilities(11, 800, 5000));
+        assertEquals(new Capabilities(11, 800, 5000), common.now());
         common.members(List.of("n1"));
         assertEquals(OWN, common.now());
     }
@@ -67,37 +67,37 @@ class CommonCapabilitiesTest {
     @Test
     void oneThatIsAboutToBeAddedCountsFromTheMomentThatItIs() {
         common.members(List.of("n1"));
-        common.heard("n2", new Capabilities(10, 900, 4000));
+        common.heard("n2", new Capabilities(11, 900, 4000));
         assertEquals(OWN, common.now());
         common.members(List.of("n1", "n2"));
-        assertEquals(new Capabilities(10, 900, 4000), common.now());
+        assertEquals(new Capabilities(11, 900, 4000), common.now());
     }
 
     @Test
     void theFormatNeverDecreasesAndAMemberThatCannotReadItIsNotAdded() {
         common.members(List.of("n1", "n2"));
-        common.heard("n2", new Capabilities(9, 900, 5000));
+        common.heard("n2", new Capabilities(10, 900, 5000));
         common.heard("n2", Capabilities.UNREPORTED);
-        assertEquals(new Capabilities(9, 1000, 5000), common.now());
+        assertEquals(new Capabilities(10, 1000, 5000), common.now());
         String refusal =
                 refusal(
                         () -> common.requireReads("n3", Capabilities.UNREPORTED),
                         "INVALID_REQUEST");
-        assertTrue(refusal.startsWith("n3 reads command formats up to 8"), refusal);
+        assertTrue(refusal.startsWith("n3 reads command formats up to 9"), refusal);
     }
 
     @Test
     void everyMemberIsAssumedToReadTheFormatOfTheLog() {
-        reached.set(9);
-        assertEquals(9, common.now().commandFormat());
-        common.requireRead(9);
+        reached.set(10);
+        assertEquals(10, common.now().commandFormat());
+        common.requireRead(10);
         common.members(List.of("n1", "n2", "n3"));
-        assertEquals(9, common.now().commandFormat());
+        assertEquals(10, common.now().commandFormat());
         common.heard("n3", OWN);
-        String refusal = refusal(() -> common.requireRead(10), "CLUSTER_UNAVAILABLE");
+        String refusal = refusal(() -> common.requireRead(11), "CLUSTER_UNAVAILABLE");
         assertTrue(
                 refusal.contains(
-                        "command format 10, but support for it is not yet confirmed by n2."),
+                        "command format 11, but support for it is not yet confirmed by n2."),
                 refusal);
     }
 
@@ -120,17 +120,17 @@ class CommonCapabilitiesTest {
     @Test
     void anOpeningMemberLimitsOnlyWhatItCouldNotReceive() {
         var large =
-                new CommonCapabilities("n1", new Capabilities(10, 64L << 20, 5000), reached::get);
+                new CommonCapabilities("n1", new Capabilities(11, 64L << 20, 5000), reached::get);
         large.members(List.of("n1", "n2"));
         large.heard(
                 new Handshake("n2", "test", "", "", List.of(), 3)
                         .with(
-                                new Capabilities(10, 10, 10),
+                                new Capabilities(11, 10, 10),
                                 new HealthReport("p", true, "", false, 0, 0, HealthReport.UNREPORTED.standing()),
                                 "",
                                 Introduction.NONE));
         assertEquals(
-                new Capabilities(10, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
+                new Capabilities(11, Settings.VALUE_MAX_BYTES.defaultValue(), 5000), large.now());
     }
 
     @Test

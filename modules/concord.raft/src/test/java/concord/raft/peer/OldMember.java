@@ -2,6 +2,7 @@ package concord.raft.peer;
 
 import concord.core.spi.Surroundings;
 import concord.raft.cluster.Endpoint;
+import concord.raft.message.Capabilities;
 import concord.raft.wire.PeerCall;
 import concord.raft.wire.Request;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,9 @@ public final class OldMember implements PeerService, AutoCloseable {
 
     @Override
     public CompletionStage<byte[]> answer(PeerCall question, Request request) {
-        String handshake = "{\"node\":\"n2\",\"name\":\"test\",\"commandFormat\":7}";
+        String handshake =
+                "{\"node\":\"n2\",\"name\":\"test\",\"commandFormat\":%d}"
+                        .formatted(Capabilities.OLDEST_PEER_FORMAT - 1);
         return CompletableFuture.completedFuture(handshake.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -35,9 +35,6 @@ record Addition(
     Reply run(Message.Add asked, BooleanSupplier leads) {
         Membership before = context.configuration().newest().orElseThrow().members();
         Message.Add add = planner.resolve(asked, before);
-        if (!add.votes()) {
-            controller.requireUpgraded();
-        }
         Peer peer = newcomers.greet(Planner.newcomer(add, before), add.votes());
         Reply admitted = controller.submit(seen -> Planner.admit(seen, add, peer));
         if (admitted instanceof Reply.NotLeader) {

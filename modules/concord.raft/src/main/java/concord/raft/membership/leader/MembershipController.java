@@ -14,7 +14,6 @@ import concord.raft.life.Timing;
 import concord.raft.life.Timing.Deadline;
 import concord.raft.membership.members.BackgroundTask;
 import concord.raft.membership.members.MemberHealth;
-import concord.raft.message.Capabilities;
 import concord.raft.message.Message;
 import concord.raft.message.Reply;
 import concord.raft.replication.ClusterContext;
@@ -115,11 +114,6 @@ public final class MembershipController implements AutoCloseable {
         OptionalLong term = term();
         return new Addition(context, health, newcomers, planner, this)
                 .run(add, () -> term.isPresent() && term().equals(term));
-    }
-
-    /// Throws if a member might lead that would give any learner a vote.
-    void requireUpgraded() {
-        newcomers.common().requireRead(Capabilities.NON_VOTER_FORMAT);
     }
 
     /// Waits until the controller's thread has planned and taken one step.

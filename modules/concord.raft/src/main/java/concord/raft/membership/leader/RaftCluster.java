@@ -56,7 +56,6 @@ public record RaftCluster(
 
     @Override
     public void addLearner(String id, String address) {
-        controller.requireUpgraded(); // an old leader would only say that it knows no such request
         ask(Message.Add.learner(id, address), LONG);
     }
 

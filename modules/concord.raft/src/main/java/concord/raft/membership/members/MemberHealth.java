@@ -1,5 +1,6 @@
 package concord.raft.membership.members;
 
+import concord.core.ConcordException;
 import concord.core.spi.PeerReport;
 import concord.raft.cluster.Peer;
 import concord.raft.health.HealthReport;
@@ -7,6 +8,7 @@ import concord.raft.identity.StaleCopyDetector;
 import concord.raft.life.Interval;
 import concord.raft.message.CommonCapabilities;
 import concord.raft.message.Handshake;
+import concord.raft.peer.PeerFailure;
 import concord.raft.peer.PeerService;
 import concord.raft.replication.ClusterContext;
 import concord.raft.replication.net.Followers;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -218,14 +221,24 @@ public final class MemberHealth {
     }
 
     /// Waits for the missing reports, so that the first write can already use the newest format.
+    ///
+    /// @throws ConcordException.OpenFailed if a member is too old, since that write would stop it
     public void learnCapabilities() {
         noteMembers();
         List<CompletableFuture<Boolean>> replies =
                 context.others().stream()
                         .filter(it -> common.awaits(it.id()))
-                        .map(peer -> hello(peer, GREETING_TIMEOUT).exceptionally(failure -> false))
+                        .map(peer -> hello(peer, GREETING_TIMEOUT))
                         .toList();
-        replies.forEach(CompletableFuture::join);
+        for (CompletableFuture<Boolean> reply : replies) {
+            try {
+                reply.join();
+            } catch (CompletionException e) {
+                if (PeerFailure.of(e).kind() == PeerFailure.Kind.TOO_OLD) {
+                    throw new ConcordException.OpenFailed(PeerService.reason(e));
+                }
+            }
+        }
     }
 
     /// Asks a member afresh, and fails unless the expected member answers. It asks twice, since the
