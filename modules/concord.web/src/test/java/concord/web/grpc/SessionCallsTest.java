@@ -5,12 +5,15 @@ import static concord.web.CallServer.refused;
 import static concord.web.CallServer.trailer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import concord.proto.v1.Condition;
 import concord.proto.v1.GrantRequest;
 import concord.proto.v1.KvGrpc;
 import concord.proto.v1.LeaseGrpc;
 import concord.proto.v1.OpenSessionRequest;
+import concord.proto.v1.Operation;
 import concord.proto.v1.PipelineRequest;
 import concord.proto.v1.SessionGrpc;
+import concord.proto.v1.TxnRequest;
 import concord.web.CallServer;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -66,6 +69,20 @@ class SessionCallsTest {
                 session,
                 sessions.open(OpenSessionRequest.newBuilder().setPrevious(session).build())
                         .getId());
+    }
+
+    @Test
+    void aLoneWriteWhoseConditionFailsIsRefusedUnlessItIsABulk() {
+        var put = put("k", "1").toBuilder().setCondition(Condition.newBuilder().setPresent(true));
+        var txn = TxnRequest.newBuilder().addSuccess(Operation.newBuilder().setPut(put));
+
+        refused(
+                Status.Code.FAILED_PRECONDITION,
+                "CONDITION_FAILED",
+                "condition",
+                () -> kv(1).txn(txn.build()));
+
+        assertEquals(0, kv(2).txn(txn.setBulk(true).build()).getRevision());
     }
 
     @Test
