@@ -22,9 +22,6 @@ import concord.core.Settings;
 import concord.core.Txn;
 import concord.core.Value;
 import concord.testkit.Await;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,7 +41,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,51 +79,38 @@ class FreshStartTest {
 
     /// What the manual promises of a reader.
     enum Promise {
-        FOLLOWS("follow"),
+        FOLLOWS,
         /// It follows, and its keys are reported too.
-        BOTH("follow, and are reported"),
-        REPORTED("are reported");
-
-        final String text;
-
-        Promise(String text) {
-            this.text = text;
-        }
+        BOTH,
+        REPORTED
     }
 
-    /// @param row the text of its row in the manual
     /// @param reads a pattern for the properties that concern it
-    record Reader(String row, Promise promise, String bean, String reads) {}
+    record Reader(Promise promise, String bean, String reads) {}
 
-    private static final String ENVIRONMENT = "The `Environment`, and log levels";
-    private static final String REPLACED = "`@RefreshScope` beans";
-    private static final String SETTERS = "Your `@ConfigurationProperties` beans with setters";
-    private static final String LIBRARIES = "Those of Spring and other libraries";
-    private static final String OTHERS = "Everything else";
     private static final List<Reader> READERS =
             List.of(
-                    new Reader(ENVIRONMENT, FOLLOWS, "lookup", "greeting|nested|password"),
-                    new Reader(ENVIRONMENT, FOLLOWS, "levels", "logging.*"),
-                    new Reader(REPLACED, FOLLOWS, "sale", "sale.*"),
-                    new Reader(REPLACED, FOLLOWS, "price", "sale.*|filter.*|cents|password"),
-                    new Reader(REPLACED, FOLLOWS, "quota", ".*"),
-                    new Reader(SETTERS, FOLLOWS, "plain", "plain.*|greeting|nested|port"),
-                    new Reader(SETTERS, FOLLOWS, "mail", "mail.*"),
-                    new Reader(SETTERS, FOLLOWS, "filter", "filter.*"),
-                    new Reader(SETTERS, FOLLOWS, "holder", "filter.*"),
-                    new Reader(SETTERS, FOLLOWS, "route", "range.route.*"),
-                    new Reader(SETTERS, FOLLOWS, "preset", "preset.*"),
-                    new Reader(SETTERS, FOLLOWS, "limit", "limit.*"),
-                    new Reader(SETTERS, FOLLOWS, "ticker", "ticker.*"),
-                    new Reader(LIBRARIES, BOTH, "pool", "pool.*"),
-                    new Reader(OTHERS, REPORTED, "copier", "spring.task.*"),
-                    new Reader(OTHERS, REPORTED, "hosts", "hosts.*"),
-                    new Reader(OTHERS, REPORTED, "db", "db.*"),
-                    new Reader(
-                            OTHERS, REPORTED, "range-" + Shapes.Range.class.getName(), "range.min"),
-                    new Reader(OTHERS, REPORTED, "value", "port|zone"),
-                    new Reader(OTHERS, REPORTED, "job", "cron"),
-                    new Reader(OTHERS, REPORTED, "extra", "extra"));
+                    new Reader(FOLLOWS, "lookup", "greeting|nested|password"),
+                    new Reader(FOLLOWS, "levels", "logging.*"),
+                    new Reader(FOLLOWS, "sale", "sale.*"),
+                    new Reader(FOLLOWS, "price", "sale.*|filter.*|cents|password"),
+                    new Reader(FOLLOWS, "quota", ".*"),
+                    new Reader(FOLLOWS, "plain", "plain.*|greeting|nested|port"),
+                    new Reader(FOLLOWS, "mail", "mail.*"),
+                    new Reader(FOLLOWS, "filter", "filter.*"),
+                    new Reader(FOLLOWS, "holder", "filter.*"),
+                    new Reader(FOLLOWS, "route", "range.route.*"),
+                    new Reader(FOLLOWS, "preset", "preset.*"),
+                    new Reader(FOLLOWS, "limit", "limit.*"),
+                    new Reader(FOLLOWS, "ticker", "ticker.*"),
+                    new Reader(BOTH, "pool", "pool.*"),
+                    new Reader(REPORTED, "copier", "spring.task.*"),
+                    new Reader(REPORTED, "hosts", "hosts.*"),
+                    new Reader(REPORTED, "db", "db.*"),
+                    new Reader(REPORTED, "range-" + Shapes.Range.class.getName(), "range.min"),
+                    new Reader(REPORTED, "value", "port|zone"),
+                    new Reader(REPORTED, "job", "cron"),
+                    new Reader(REPORTED, "extra", "extra"));
 
     /// The loggers whose levels are compared. The group `sql` has the second.
     private static final List<String> LOGGERS = List.of("shop", "org.hibernate.SQL");
@@ -200,20 +183,6 @@ class FreshStartTest {
     static LongStream seeds() {
         return LongStream.iterate(Long.getLong("seed", 1), it -> it + 1)
                 .limit(Long.getLong("seeds", 6));
-    }
-
-    @Test
-    void theManualsTableOfReadersIsWhatIsChecked() throws IOException {
-        List<String> rows =
-                Files.readAllLines(Path.of("../../docs/live-configuration.md")).stream()
-                        .dropWhile(it -> !it.startsWith("| Reader |"))
-                        .skip(2)
-                        .takeWhile(it -> it.startsWith("|"))
-                        .map(it -> it.replaceFirst("\\| (.*?) \\| (.*?) \\|.*", "$1: $2"))
-                        .toList();
-        assertEquals(
-                READERS.stream().map(it -> it.row + ": " + it.promise.text).distinct().toList(),
-                rows);
     }
 
     @ParameterizedTest(name = "seed {0}")

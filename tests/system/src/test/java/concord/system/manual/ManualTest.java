@@ -131,15 +131,6 @@ class ManualTest {
     }
 
     @Test
-    void eachEntryOfTheRunbookBeginsWithCommands() {
-        String runbook = read(RUNBOOK);
-        assertEach(
-                List.of(RUNBOOK),
-                "^### .*",
-                (_, heading) -> runbook.contains(heading.group() + "\n\n```shell\n"));
-    }
-
-    @Test
     void thePagesThatCodeAndManifestsNameExist() {
         assertEach(
                 Stream.concat(

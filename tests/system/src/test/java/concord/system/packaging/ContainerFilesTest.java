@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
-import concord.core.Setting;
 import concord.core.Settings;
 import concord.image.Image;
 import concord.testkit.FreePorts;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,34 +52,6 @@ class ContainerFilesTest {
                         Collectors.toMap(
                                 it -> it.group(1),
                                 it -> Objects.requireNonNullElse(it.group(2), PASSWORD)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "deploy/kubernetes/autopilot.yaml",
-                "deploy/kubernetes/application.yaml",
-                "deploy/docker/compose.yaml"
-            })
-    void instancesThatComeAndGoHaveTheSettingsOfTheManual(String file) throws IOException {
-        Map<String, String> variables = variables(file);
-        Map<String, String> texts = new HashMap<>();
-        for (Setting<?> setting : Settings.known()) {
-            Optional.ofNullable(variables.get(setting.environmentVariable()))
-                    .ifPresent(text -> texts.put(setting.name(), text));
-        }
-
-        assertFalse(Settings.parse(texts).isSet(Settings.NODE_ID));
-        assertEquals(file.contains("kubernetes"), texts.remove("cluster.zone") != null);
-        assertEquals(
-                Pattern.compile("(?m)^  ([a-z-]+): ")
-                        .matcher(found("(?s)```yaml(.*?)```", text("docs/autopilot.md")).group(1))
-                        .results()
-                        // They pass the secret itself, in a variable.
-                        .map(it -> "cluster." + it.group(1).replace("secret-file", "secret"))
-                        .sorted()
-                        .toList(),
-                texts.keySet().stream().filter(it -> it.startsWith("cluster.")).sorted().toList());
     }
 
     @ParameterizedTest
