@@ -39,7 +39,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One Java client of this build stays connected while its servers are upgraded from the last
@@ -95,7 +94,7 @@ class ClientUpgradeIT {
                     cluster.transfer(leader);
                     use(client, sequence, "under-" + leader);
                     assertKeysWork(cluster, "under-" + leader);
-                    assertNewRulesWait(cluster);
+                    assertRulesAreTheSame(cluster);
                     sequence.pauseFor(() -> assertStatesAreEqual(cluster));
                 }
                 Txn early = nested("early");
@@ -104,7 +103,6 @@ class ClientUpgradeIT {
                 cluster.restart("n3", Image.CONCORD);
                 use(client, sequence, "new");
                 assertKeysWork(cluster, "new");
-                assertNewRulesHold(client.store(), held.token());
                 assertEquals(first, client.store().txn(early));
                 assertTrue(held.isHeld());
                 held.close();
@@ -116,20 +114,14 @@ class ClientUpgradeIT {
 
             assertStatesAreEqual(cluster);
 
-            assertEquals(0, cluster.stop("n3"));
-            cluster.launch("n3", old);
-            assertFalse(cluster.becomesReady("n3"), "the last release reads a newer format");
-            cluster.start("n3", Image.CONCORD);
+            // Both releases have the same formats.
+            cluster.restart("n3", old);
             assertStatesAreEqual(cluster);
         }
     }
 
     private static Client connect(MixedCluster cluster, List<String> ids) {
-        return connect(cluster, ids, Image.PATIENCE);
-    }
-
-    private static Client connect(MixedCluster cluster, List<String> ids, Duration timeout) {
-        return Client.builder(endpoints(cluster, ids)).timeout(timeout).connect();
+        return Client.builder(endpoints(cluster, ids)).timeout(Image.PATIENCE).connect();
     }
 
     private static String endpoints(MixedCluster cluster, List<String> ids) {
@@ -181,33 +173,19 @@ class ClientUpgradeIT {
         }
     }
 
-    /// An upgraded member refuses what `n3` would decide differently, and applies what `n3` accepts
-    /// by the rules of that release.
-    private static void assertNewRulesWait(MixedCluster cluster) {
-        try (Client upgraded = connect(cluster, List.of("n1"), Duration.ofSeconds(1));
-                Client old = connect(cluster, List.of("n3"))) {
-            old.store().put("due/later", LATER);
-            for (Executable refused :
-                    List.<Executable>of(
-                            () -> upgraded.store().deleteWhere(DUE),
-                            () -> assertTrue(upgraded.store().txn(HALF).succeeded()))) {
-                var refusal = assertThrows(ConcordException.class, refused);
-                assertTrue(refusal.isTransient(), refusal::toString);
+    /// A member of either release compares times as times, and undoes a transaction that fails.
+    private static void assertRulesAreTheSame(MixedCluster cluster) {
+        for (String id : List.of("n1", "n3")) {
+            try (Client client = connect(cluster, List.of(id))) {
+                Store store = client.store();
+                store.put("due/later", LATER);
+                assertEquals(0, store.deleteWhere(DUE), id);
+                assertThrows(
+                        ConcordException.ConditionFailed.class,
+                        () -> assertTrue(store.txn(HALF).succeeded()),
+                        id);
+                assertEquals(Optional.empty(), store.get("charged"), id);
             }
-            assertEquals(Optional.empty(), old.store().get("charged"));
-            assertEquals(1, old.store().deleteWhere(DUE));
-        }
-    }
-
-    private static void assertNewRulesHold(Store store, long earlierToken) {
-        store.put("due/later", LATER);
-        assertEquals(0, store.deleteWhere(DUE));
-        assertThrows(
-                ConcordException.ConditionFailed.class,
-                () -> assertTrue(store.txn(HALF).succeeded()));
-        assertEquals(Optional.empty(), store.get("charged"));
-        try (Lock.Held held = new Lock(store, "job", TTL).acquire(Duration.ZERO).orElseThrow()) {
-            assertTrue(held.token() > earlierToken + 1_000_000_000_000L);
         }
     }
 
@@ -253,7 +231,7 @@ class ClientUpgradeIT {
             List<String> words = List.of(command.split(" "));
             ServerProcess.run(build, directory, environment, words).succeed();
         }
-        // That client sends a conditional put as a transaction, and expects its outcome.
+        // That client sends a conditional put as a bulk, and expects its outcome.
         List<String> taken = List.of("put", "greeting", "again", "--if-absent");
         try (var put = ServerProcess.run(build, directory, environment, taken)) {
             assertFalse(put.end().err().contains("transaction"), put.end()::toString);

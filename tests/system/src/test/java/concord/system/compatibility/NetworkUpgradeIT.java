@@ -1,5 +1,6 @@
 package concord.system.compatibility;
 
+import static concord.system.compatibility.MixedCluster.FOUNDERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Clusters of the last release that listen beyond loopback are upgraded under load, with only the
-/// steps of `docs/upgrading.md`.
+/// Clusters of the last release that listen beyond loopback are upgraded under load.
 @Tag("long")
 @Tag("system")
 class NetworkUpgradeIT {
@@ -50,7 +50,7 @@ class NetworkUpgradeIT {
             }
 
             try (Callers callers = load(cluster, ROOT_TOKEN)) {
-                roll(cluster, callers);
+                roll(cluster, callers, FOUNDERS);
 
                 variables.put("CONCORD_AUTH_ENABLED", "false");
                 cluster.restart("n3", Image.CONCORD);
@@ -61,9 +61,12 @@ class NetworkUpgradeIT {
     }
 
     @Test
-    void anOpenClusterNeedsTwoSettingsAndCanThenBeClosed() throws Exception {
+    void anOpenClusterKeepsItsTwoSettingsAndCanThenBeClosed() throws Exception {
         try (Namespace network = new Namespace();
                 MixedCluster cluster = in(network)) {
+            Map<String, String> variables = cluster.variables();
+            variables.put("CONCORD_AUTH_ENABLED", "false");
+            variables.put("CONCORD_RAFT_INSECURE", "true");
             cluster.form(ReleasedImage.LAST.concord());
             String admin;
             try (Client anyone = cluster.connect("n1")) {
@@ -71,26 +74,25 @@ class NetworkUpgradeIT {
             }
 
             try (Callers callers = load(cluster, admin)) {
-                // Without the steps, a member refuses to start, and the others go on.
-                Map<String, String> variables = cluster.variables();
+                // Without the settings, a member refuses to start, and the others go on.
                 assertEquals(0, cluster.stop("n1"));
+                variables.clear();
                 assertRefuses(cluster, "auth.enabled to false");
                 variables.put("CONCORD_AUTH_ENABLED", "false");
                 assertRefuses(cluster, "raft.insecure: true");
-                cluster.start("n1", ReleasedImage.LAST.concord());
-
                 variables.put("CONCORD_RAFT_INSECURE", "true");
-                roll(cluster, callers);
+                cluster.start("n1", Image.CONCORD);
+                roll(cluster, callers, List.of("n2", "n3"));
                 try (Client anyone = cluster.connect("n1")) {
                     assertTrue(anyone.store().count(Range.all()) > 0);
                 }
 
                 variables.put("CONCORD_AUTH_ENABLED", "true");
                 variables.put("CONCORD_CLUSTER_SECRET", SECRET);
-                roll(cluster, callers);
+                roll(cluster, callers, FOUNDERS);
                 variables.remove("CONCORD_RAFT_INSECURE");
                 variables.put("CONCORD_RAFT_TLS_SELF_SIGNED", "true");
-                roll(cluster, callers);
+                roll(cluster, callers, FOUNDERS);
                 assertClosed(cluster);
                 assertNoOutage(cluster, callers, admin);
             }
@@ -111,9 +113,10 @@ class NetworkUpgradeIT {
         return Client.builder(cluster.http(id).toString()).token(token).connect();
     }
 
-    /// Restarts each member with this build.
-    private static void roll(MixedCluster cluster, Callers callers) throws IOException {
-        for (String id : MixedCluster.FOUNDERS) {
+    /// Restarts these members with this build.
+    private static void roll(MixedCluster cluster, Callers callers, List<String> ids)
+            throws IOException {
+        for (String id : ids) {
             cluster.restart(id, Image.CONCORD);
             callers.awaitProgress();
         }

@@ -11,7 +11,7 @@ import java.util.List;
 /// The image of a release: made from the repository's own history the first time that it is asked
 /// for, and kept below `target`.
 enum ReleasedImage {
-    LAST("0.7.0", "ada71305");
+    LAST("0.8.0", "9f1756ea");
 
     final String version;
     private final String commit;

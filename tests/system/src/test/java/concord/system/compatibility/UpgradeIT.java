@@ -3,14 +3,12 @@ package concord.system.compatibility;
 import static concord.system.compatibility.MixedCluster.succeeds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import concord.checks.ServerProcess;
 import concord.client.Client;
 import concord.core.Concord;
-import concord.core.ConcordException;
 import concord.core.Entry;
 import concord.core.Member;
 import concord.core.Range;
@@ -171,21 +169,6 @@ class UpgradeIT {
         }
     }
 
-    @Test
-    void anUpgradedMemberServesLocksBesideTheLastRelease() throws Exception {
-        try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {
-            cluster.form(old);
-            cluster.restart("n2", Image.CONCORD);
-
-            JsonNode hold = cluster.post("n2", "/locks/job", "{\"ttl\": 600}").path("hold");
-            String holds = "{\"holds\": [" + hold + "]}";
-            assertEquals(hold, cluster.post("n2", "/holds/renew", holds).at("/held/0"));
-            assertEquals(hold, cluster.post("n2", "/holds/release", holds).at("/released/0"));
-            String beat = "{\"id\": \"" + new UUID(0, 1) + "\", \"count\": 2, \"ttl\": 600}";
-            assertEquals(2, cluster.post("n2", "/partitions/p/heartbeat", beat).path("own").size());
-        }
-    }
-
     /// Any other learner would take the vote of the member that leaves.
     @Test
     void theLastReleaseGivesNoVoteToAMemberThatRefusesIt() throws Exception {
@@ -199,12 +182,6 @@ class UpgradeIT {
                 assertEquals(
                         List.of(Role.LEADER, Role.FOLLOWER, Role.LEARNER),
                         roles.stream().sorted().toList());
-
-                var refusal =
-                        assertThrows(
-                                ConcordException.InvalidRequest.class,
-                                () -> client.cluster().addLearner("n5", "127.0.0.1:1"));
-                assertTrue(refusal.reason().contains("older than the client"), refusal::reason);
             }
         }
     }
@@ -317,12 +294,25 @@ class UpgradeIT {
     }
 
     @Test
-    void locksOfBothReleasesExcludeEachOtherInServersOfTheLast() throws Exception {
+    void locksOfBothReleasesExcludeEachOtherInServersOfTheLastAndOutlastAnUpgrade()
+            throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {
             cluster.form(old);
             try (Client client = cluster.connect("n1")) {
                 assertLocksExcludeEachOther(client.store(), cluster.http("n2").toString());
             }
+
+            JsonNode hold = cluster.post("n2", "/locks/job", "{\"ttl\": 600}").path("hold");
+            cluster.restart("n2", Image.CONCORD);
+
+            String holds = "{\"holds\": [" + hold + "]}";
+            assertEquals(hold, cluster.post("n2", "/holds/renew", holds).at("/held/0"));
+            assertEquals(hold, cluster.post("n2", "/holds/release", holds).at("/released/0"));
+            JsonNode next = cluster.post("n2", "/locks/job", "{\"ttl\": 600}").path("hold");
+            holds = "{\"holds\": [" + next + "]}";
+            assertEquals(next, cluster.post("n1", "/holds/release", holds).at("/released/0"));
+            String beat = "{\"id\": \"" + new UUID(0, 1) + "\", \"count\": 2, \"ttl\": 600}";
+            assertEquals(2, cluster.post("n2", "/partitions/p/heartbeat", beat).path("own").size());
         }
     }
 
