@@ -13,6 +13,15 @@ import java.util.List;
 enum ReleasedImage {
     LAST("0.8.0", "9f1756ea");
 
+    /// Builds only the modules that the tests use, and neither compresses nor trains the image.
+    private static final String BUILD =
+            """
+            sed -i -z -E 's#<dependency>[^/]*/groupId>[^/]*-(console|etcd|multicast)<[^<]*</dependency>##g' jlink/pom.xml
+            sed -i 's/if ! .*Training.*/if false; then/; s/zip-9/zip-0/' jlink/src/main/sh/*-image
+            ./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package \\
+                -Dimage.modules=concord.cli,concord.raft,concord.web,concord.telemetry,org.slf4j.jul
+            """;
+
     final String version;
     private final String commit;
 
@@ -39,10 +48,7 @@ enum ReleasedImage {
                 var _ = turn.lock()) {
             if (!Files.exists(whole)) {
                 run(Image.ROOT, "git archive " + commit + " | tar -x -C '" + source + "'");
-                run(
-                        source,
-                        "sed -i 's/if ! .*Training.*/if false; then/; s/zip-9/zip-0/' jlink/src/main/sh/*-image");
-                run(source, "./build -q -Dquick -Dmaven.test.skip=true -pl jlink -am package");
+                run(source, BUILD);
                 Files.createFile(whole);
             }
         }
@@ -52,7 +58,7 @@ enum ReleasedImage {
     private static void run(Path directory, String command)
             throws IOException, InterruptedException {
         int code =
-                new ProcessBuilder(List.of("bash", "-o", "pipefail", "-c", command))
+                new ProcessBuilder(List.of("bash", "-eo", "pipefail", "-c", command))
                         .directory(directory.toFile())
                         .inheritIO()
                         .start()
