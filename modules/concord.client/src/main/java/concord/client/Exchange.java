@@ -93,11 +93,7 @@ final class Exchange {
         CallOptions all =
                 options.withStreamTracerFactory(traffic).withOption(AccessToken.OPTION, sentToken);
         return ResponseStream.start(
-                this,
-                connection.newCall(method, all),
-                headers,
-                request,
-                hasOneResponse);
+                this, connection.newCall(method, all), headers, request, hasOneResponse);
     }
 
     /// Returns how long to wait for a response before the next call of [#endure].

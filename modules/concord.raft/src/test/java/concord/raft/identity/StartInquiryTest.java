@@ -161,7 +161,14 @@ class StartInquiryTest {
                 handshake("a", CLUSTER, Introduction.NONE)
                         .with(
                                 Capabilities.UNREPORTED,
-                                new HealthReport("", false, "", false, 0, 8, HealthReport.UNREPORTED.standing()),
+                                new HealthReport(
+                                        "",
+                                        false,
+                                        "",
+                                        false,
+                                        0,
+                                        8,
+                                        HealthReport.UNREPORTED.standing()),
                                 "",
                                 Introduction.NONE));
         forAll(any -> {

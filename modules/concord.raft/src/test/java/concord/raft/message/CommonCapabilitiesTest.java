@@ -126,7 +126,14 @@ class CommonCapabilitiesTest {
                 new Handshake("n2", "test", "", "", List.of(), 3)
                         .with(
                                 new Capabilities(11, 10, 10),
-                                new HealthReport("p", true, "", false, 0, 0, HealthReport.UNREPORTED.standing()),
+                                new HealthReport(
+                                        "p",
+                                        true,
+                                        "",
+                                        false,
+                                        0,
+                                        0,
+                                        HealthReport.UNREPORTED.standing()),
                                 "",
                                 Introduction.NONE));
         assertEquals(

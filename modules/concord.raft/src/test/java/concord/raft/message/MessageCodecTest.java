@@ -117,7 +117,11 @@ class MessageCodecTest {
     @Test
     void anUnknownReplyIsRefused() {
         for (String json :
-                List.of("{'type':'queued'}", "{'type':'queued','moved':true}", "{'queued':1}", "{}")) {
+                List.of(
+                        "{'type':'queued'}",
+                        "{'type':'queued','moved':true}",
+                        "{'queued':1}",
+                        "{}")) {
             assertThrows(
                     IllegalArgumentException.class, () -> MessageCodec.reply(bytes(json)), json);
         }
