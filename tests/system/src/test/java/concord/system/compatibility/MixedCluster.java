@@ -47,6 +47,9 @@ final class MixedCluster implements AutoCloseable {
 
     private static final Pattern APPLIED = Pattern.compile("\"applied_index\":(\\d+)");
 
+    /// On a busy machine, a first call takes longer than a client's default timeout.
+    static final Duration CALL_LIMIT = Duration.ofSeconds(30);
+
     private record Ports(int http, int raft) {}
 
     private final Path directory;
@@ -263,7 +266,7 @@ final class MixedCluster implements AutoCloseable {
     }
 
     Client connect(String id) {
-        return Client.connect(http(id).toString());
+        return Client.builder(http(id).toString()).timeout(CALL_LIMIT).connect();
     }
 
     private Ports ports(String id) {

@@ -110,7 +110,10 @@ class NetworkUpgradeIT {
     }
 
     private static Client connect(MixedCluster cluster, String id, String token) {
-        return Client.builder(cluster.http(id).toString()).token(token).connect();
+        return Client.builder(cluster.http(id).toString())
+                .token(token)
+                .timeout(MixedCluster.CALL_LIMIT)
+                .connect();
     }
 
     /// Restarts these members with this build.

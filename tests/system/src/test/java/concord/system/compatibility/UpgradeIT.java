@@ -287,7 +287,7 @@ class UpgradeIT {
         try (Concord member = Concord.inMemory(Settings.parse(settings))) {
             String endpoint = member.serve().getFirst();
             assertLocksExcludeEachOther(member.store(), endpoint);
-            try (Client client = Client.connect(endpoint)) {
+            try (Client client = Client.builder(endpoint).timeout(Image.PATIENCE).connect()) {
                 assertLocksExcludeEachOther(client.store(), endpoint);
             }
         }
@@ -319,7 +319,7 @@ class UpgradeIT {
     /// The old command runs its release's recipe, beside this build's on the given store.
     private void assertLocksExcludeEachOther(Store store, String endpoint) throws IOException {
         Path flags = Files.createTempDirectory(directory, "flags");
-        var environment = Map.of("CONCORD_ENDPOINT", endpoint);
+        var environment = Map.of("CONCORD_ENDPOINT", endpoint, "CONCORD_TIMEOUT", "1m");
         String script = "touch began; until [ -e end ]; do sleep 0.1; done";
         List<String> command = List.of("lock", "job", "sh", "-c", script);
         Lock lock = new Lock(store, "job", Duration.ofMinutes(5));
@@ -359,7 +359,8 @@ class UpgradeIT {
     /// Sends a `cluster` command of a build to a member, again while the leader refuses it because
     /// members lag under the load.
     private void change(MixedCluster cluster, Path build, String through, String... arguments) {
-        var environment = Map.of("CONCORD_ENDPOINT", cluster.http(through).toString());
+        String endpoint = cluster.http(through).toString();
+        var environment = Map.of("CONCORD_ENDPOINT", endpoint, "CONCORD_TIMEOUT", "1m");
         List<String> command = Stream.concat(Stream.of("cluster"), Stream.of(arguments)).toList();
         Await.until(
                 "a healthy cluster for " + command,
