@@ -42,7 +42,8 @@ public final class Lint {
                         .filter(it -> !it.isEmpty())
                         .toList();
         findings.forEach(System.err::print);
-        IO.println("lint: %d of %d modules have findings.".formatted(findings.size(), folders.length));
+        IO.println(
+                "lint: %d of %d modules have findings.".formatted(findings.size(), folders.length));
         System.exit(findings.isEmpty() ? 0 : 1);
     }
 

@@ -59,6 +59,7 @@ class MainTest {
     /// About half of all mutants are found at once.
     @Test
     @Tag("long")
+    @Tag("faults")
     void mutantsAreTriedOnASeedThatIsCleanWithoutThem() {
         Run run = run("--seeds 1 --mutants 1..12 --in UpdaterHooks");
         assertTrue(

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// release. That release's client then uses them, through its command line.
 @Tag("long")
 @Tag("system")
+@Tag("upgrade")
 class ClientUpgradeIT {
 
     private static final List<String> OPTIONS =

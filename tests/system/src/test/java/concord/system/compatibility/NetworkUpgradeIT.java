@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Clusters of the last release that listen beyond loopback are upgraded under load.
 @Tag("long")
 @Tag("system")
+@Tag("upgrade")
 class NetworkUpgradeIT {
 
     private static final String SECRET = "7c41e0b95ad2486f93b1";

@@ -81,6 +81,7 @@ class UpgradeIT {
 
     /// The secret comes with the upgrade. The last steps are those of `docs/tls.md`.
     @Test
+    @Tag("upgrade")
     void fixedMembersOfAnOpenClusterAreUpgradedReplacedAndClosed() throws Exception {
         List<String> options = new ArrayList<>(OPTIONS);
         try (MixedCluster cluster = new MixedCluster(directory, options);
@@ -151,6 +152,7 @@ class UpgradeIT {
 
     /// Each build leads while a member of the other leaves and returns.
     @Test
+    @Tag("upgrade")
     void theAutopilotUpgradesMembersThatKeepTheirDisks() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot());
                 Callers callers = form(cluster)) {
@@ -171,6 +173,7 @@ class UpgradeIT {
 
     /// Any other learner would take the vote of the member that leaves.
     @Test
+    @Tag("upgrade")
     void theLastReleaseGivesNoVoteToAMemberThatRefusesIt() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot())) {
             cluster.form(old);
@@ -188,6 +191,7 @@ class UpgradeIT {
 
     /// Each build leads while a member of the other joins. No disk of the first members is left.
     @Test
+    @Tag("upgrade")
     void theAutopilotUpgradesMembersThatStartWithEmptyDisks() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot());
                 Callers callers = form(cluster)) {
@@ -207,6 +211,7 @@ class UpgradeIT {
     /// Each leader takes in members of both builds. It gets the commands from the other build's
     /// command line, through a follower of that build.
     @Test
+    @Tag("upgrade")
     void membersAreAddedReplacedAndRemovedUnderEitherLeader() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS);
                 Callers callers = form(cluster)) {
@@ -239,6 +244,7 @@ class UpgradeIT {
 
     /// The old directory and `n3` both lack the write, and would be a majority.
     @Test
+    @Tag("upgrade")
     void aDirectoryThatWasRemovedBeforeTheUpgradeGetsNoVote() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {
             cluster.form(old);
@@ -282,6 +288,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("upgrade")
     void locksOfBothReleasesExcludeEachOtherInAMemberOfThisBuild() throws Exception {
         var settings = Map.of("http.port", "0", "metrics.port", "http");
         try (Concord member = Concord.inMemory(Settings.parse(settings))) {
@@ -294,6 +301,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Tag("upgrade")
     void locksOfBothReleasesExcludeEachOtherInServersOfTheLastAndOutlastAnUpgrade()
             throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {

@@ -117,7 +117,15 @@ class ClusterIT {
     private String members(String endpoints) {
         Matcher member =
                 Pattern.compile("\"id\":\"(\\w+)\",[^}]*\"address\":\"([^\"]+)\"")
-                        .matcher(concord(endpoints, "cluster", "members", "-o", "json", "--timeout=1m").out());
+                        .matcher(
+                                concord(
+                                                endpoints,
+                                                "cluster",
+                                                "members",
+                                                "-o",
+                                                "json",
+                                                "--timeout=1m")
+                                        .out());
         return member.results()
                 .map(each -> each.group(1) + "@" + each.group(2))
                 .collect(Collectors.joining(","));
