@@ -690,6 +690,7 @@
                 </goals>
                 <configuration>
                   <outputFile>${project.build.directory}/classpath</outputFile>
+                  <includeTypes>jar</includeTypes>
                 </configuration>
               </execution>
             </executions>

@@ -46,7 +46,7 @@ final class Pom {
     List<Pom> relocated() {
         return Stream.concat(
                         descendants(project, "relocate.from").map(Element::getTextContent),
-                        descendants(project, "fileset").map(set -> set.getAttribute("dir")))
+                        descendants(project, "basedir").map(it -> it.getAttribute("file")))
                 .filter(folder -> folder.endsWith(CLASSES))
                 .map(folder -> file.resolveSibling(folder.replace(CLASSES, "/pom.xml")))
                 .map(other -> new Pom(other, root))
