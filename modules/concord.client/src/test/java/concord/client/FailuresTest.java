@@ -36,7 +36,6 @@ import concord.proto.v1.StatusRequest;
 import concord.proto.v1.StatusResponse;
 import concord.proto.v1.TxnRequest;
 import concord.proto.v1.TxnResponse;
-import concord.testkit.Await;
 import concord.testkit.FreePorts;
 import io.grpc.BindableService;
 import io.grpc.Metadata;

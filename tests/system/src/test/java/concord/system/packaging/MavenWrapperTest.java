@@ -30,7 +30,7 @@ class MavenWrapperTest {
                 name=apache-maven-$version
                 published=repository/org/apache/maven/apache-maven/$version
                 mkdir -p tools installed old $name/bin $published
-                for tool in sh tar gzip sha512sum mkdir mktemp mv rm curl sed; do
+                for tool in sh tar gzip sha512sum mkdir mktemp mv rm sed curl; do
                     ln -s "$(command -v $tool)" tools
                 done
                 echo 'echo Apache Maven 3.10.0 "$@"' >installed/mvn
