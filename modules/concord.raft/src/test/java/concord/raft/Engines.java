@@ -95,7 +95,7 @@ final class Engines implements AutoCloseable {
         texts.put("node.id", id);
         texts.put("data.dir", directory.resolve(id).toString());
         texts.put("raft.port", address.substring(address.indexOf(':') + 1));
-        texts.put("cluster.members", String.join(",", members));
+        texts.putIfAbsent("cluster.members", String.join(",", members));
         return Settings.parse(texts);
     }
 

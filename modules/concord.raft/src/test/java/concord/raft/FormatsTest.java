@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.ConcordException;
+import concord.core.engine.Engine;
 import concord.raft.message.Capabilities;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +90,31 @@ class FormatsTest {
             var refusal = assertInstanceOf(ConcordException.OpenFailed.class, failure.getCause());
             assertTrue(refusal.reason().contains("n1 is too old"), refusal::reason);
             assertTrue(members.machine("n1").reachedFormat() < OLD);
+        }
+    }
+
+    /// With a vote, it would leave the only other member without a majority.
+    @Test
+    @Tag("long")
+    void aNewcomerRefusesSuchAClusterBeforeItGetsAVote() {
+        Map<String, Map<String, String>> settings = new HashMap<>();
+        try (Engines members = new Engines(directory, 2, settings)) {
+            settings.put("n1", Map.of("cluster.members", "n1@" + members.address("n1")));
+            members.open(Map.of("n1", OLD - 1));
+            Engine old = members.of("n1");
+            var opening =
+                    CompletableFuture.runAsync(
+                            () -> members.open(Map.of("n2", OLD)), Thread::startVirtualThread);
+            var _ =
+                    CompletableFuture.runAsync(
+                            () -> old.cluster().add("n2", members.address("n2").toString()),
+                            Thread::startVirtualThread);
+
+            var failure = assertThrows(CompletionException.class, opening::join);
+
+            var refusal = assertInstanceOf(ConcordException.OpenFailed.class, failure.getCause());
+            assertTrue(refusal.reason().contains("n1 is too old"), refusal::reason);
+            assertEquals(List.of("n1"), old.quorum().orElseThrow().voters());
         }
     }
 

@@ -84,7 +84,6 @@ final class CatchUp {
         var limit = new Deadline(LEADER_LIMIT);
         while (isRunning.getAsBoolean()) {
             if (isServed()) {
-                health.learnCapabilities();
                 return;
             }
 
@@ -114,6 +113,9 @@ final class CatchUp {
             // This member may be elected at any moment, and then needs the log time.
             health.otherLeader().map(clock::askClock).ifPresent(CompletableFuture::join);
             if (announcer.isKnown() && context.isMember()) {
+                if (!life.canServe()) {
+                    health.learnCapabilities(); // it may refuse, so it precedes the vote
+                }
                 if (!awaitsVote()) {
                     return true;
                 }
