@@ -86,6 +86,7 @@ class TrainingIT {
     /// The server stands still for three times a command's default timeout.
     @Test
     @Tag("long")
+    @Tag("packaging")
     void theTrainingWaitsForAServerThatStalls() throws IOException {
         checkout(
                 """

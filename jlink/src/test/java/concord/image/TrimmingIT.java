@@ -38,6 +38,7 @@ class TrimmingIT {
 
     @Test
     @Tag("long")
+    @Tag("packaging")
     void allClassesVerifyAndExceptionsKeepTheirSerialVersion() throws IOException {
         Path names = Files.write(directory.resolve("names"), new TreeSet<>(linked().keySet()));
         String trimmed = probe(true, List.of(names.toString()));
@@ -50,6 +51,7 @@ class TrimmingIT {
 
     @Test
     @Tag("long")
+    @Tag("packaging")
     void noClassRefersToSomethingThatWasRemoved() throws IOException {
         Map<String, ClassModel> original = original();
         Map<String, ClassModel> linked = linked();

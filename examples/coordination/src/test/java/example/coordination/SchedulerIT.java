@@ -28,6 +28,7 @@ class SchedulerIT {
 
     @Test
     @Tag("long")
+    @Tag("packaging")
     void anotherInstanceTakesOverAndNothingIsLeft(@TempDir Path temporary) throws Exception {
         List<String> command = new ArrayList<>(List.of("../three-instances"));
         FreePorts.find(3).forEach(port -> command.add(port.toString()));

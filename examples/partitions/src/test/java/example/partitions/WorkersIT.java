@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// change of leader.
 @Tag("long")
 @Tag("system")
+@Tag("packaging")
 class WorkersIT {
 
     private static final Path ROOT = Path.of(System.getProperty("project.root", "../.."));

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Checks that reading needs bounded memory: a process with 16 MB of heap reads a trail of 80 MB.
 /// `-Daudit.bytes=5368709120` reads 5 GiB.
 @Tag("long")
+@Tag("faults")
 class LargeTrailTest {
 
     private static final long BYTES = Long.getLong("audit.bytes", 80L << 20);

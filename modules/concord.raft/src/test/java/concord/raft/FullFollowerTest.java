@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A follower whose store takes half of its heap is frozen until it needs the leader's snapshot.
 @Tag("long")
+@Tag("faults")
 @Timeout(600)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no signal that freezes a process")
 class FullFollowerTest {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A member with a small heap and stack gets requests up to and beyond every limit. It serves on,
 /// and after it is killed it replays its log to the same state.
 @Tag("long")
+@Tag("faults")
 @Timeout(300)
 class SmallMemberTest {
 

@@ -21,6 +21,7 @@ import org.springframework.boot.SpringApplicationAotProcessor;
 
 /// Prepares an application ahead of time, as Spring Boot's build plug-ins and its manual do.
 @Tag("long")
+@Tag("packaging")
 class AotTest {
 
     @RegisterExtension final Applications applications = new Applications();

@@ -30,6 +30,7 @@ class MainTest {
 
     @Test
     @Tag("long")
+    @Tag("faults")
     void cleanSeedsGiveTheSameTracesInReverseOrder() {
         Run forwards = run("--seeds 1..3");
         assertEquals(0, forwards.exitCode, forwards.details);

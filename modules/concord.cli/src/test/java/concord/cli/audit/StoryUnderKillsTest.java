@@ -59,6 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// retry at other members. The stories are compared with the answers that the clients got, and with
 /// a watch, after the history is compacted, so that only the trails can tell them.
 @Tag("long")
+@Tag("faults")
 @Timeout(600)
 class StoryUnderKillsTest {
 

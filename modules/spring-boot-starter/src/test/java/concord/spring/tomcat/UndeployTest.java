@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// An application that has closed its store leaves nothing behind in Tomcat.
 @Tag("long")
+@Tag("packaging")
 @Timeout(300)
 class UndeployTest {
 

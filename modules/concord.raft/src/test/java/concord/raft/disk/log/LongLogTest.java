@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A log of many small entries or many terms has few bytes, and is compacted all the same.
 @Tag("long")
+@Tag("faults")
 @Timeout(600) // a busy machine takes minutes for this many syncs and entries
 class LongLogTest {
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// A large entry that makes progress arrives, and is sent once. Its member stays ready. The link is
 /// much slower than the supported one, so that small values take as long as large ones do there.
 @Tag("long")
+@Tag("faults")
 @Isolated("a pause of the JVM looks like a dead link, and causes a second copy")
 class SlowLinkTest {
 
