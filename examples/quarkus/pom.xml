@@ -14,7 +14,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>4.0.2.1</quarkus.version>
+    <!-- 4.0.2.1 does not resolve, because the properties of its platform are missing. -->
+    <quarkus.version>4.0.2</quarkus.version>
   </properties>
 
   <dependencyManagement>

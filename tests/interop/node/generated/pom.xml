@@ -43,7 +43,7 @@
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
         <!-- 7.28.0 and 7.29.0 do not resolve, because poms that they need are missing. -->
-        <version>7.29.0</version>
+        <version>7.27.0</version>
         <executions>
           <execution>
             <goals>
