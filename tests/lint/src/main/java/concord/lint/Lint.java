@@ -15,7 +15,7 @@ import javax.tools.ToolProvider;
 
 /// Runs Error Prone and NullAway on the sources and tests of compiled modules.
 ///
-/// Maven would load both anew for each of its 60 compilations, which costs more than the checks.
+/// Apart from the compilation, they are loaded only once, and can run beside the tests.
 public final class Lint {
 
     private static final List<String> OPTIONS =
