@@ -569,6 +569,16 @@ tests:
         eval_time: 32m
         exp_samples: []
 
+  - name: a problem of the work warns once it has lasted, even if it comes and goes
+    interval: 1m
+    input_series:
+      - {series: 'concord_lock_problems{job="concord", instance="once", kind="partition"}', values: 0 1 0+0x20}
+      - {series: 'concord_lock_problems{job="concord", instance="often", kind="partition"}', values: 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="ConcordWorkProblem", alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{instance="often"}', value: 1}]
+
   - name: a lost lock warns for ten minutes, even if it is the first sample of its name
     interval: 1m
     input_series:

@@ -264,6 +264,17 @@ groups:
           runbook_url: docs/runbook.md#concordwatchlags
 
       # The second part covers a name whose first scrape already shows a loss.
+      # Work that fails slowly has a problem only now and then.
+      - alert: ConcordWorkProblem
+        expr: max_over_time(concord_lock_problems{job="concord"}[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot do the work of its {{ $labels.kind }}"
+          description: "The work keeps failing, gets no thread or hangs, or the store refuses the instance."
+          runbook_url: docs/runbook.md#concordworkproblem
+
       - alert: ConcordLockLost
         # Every member counts the same expiries, so they raise one alert.
         expr: >-

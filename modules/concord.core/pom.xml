@@ -97,15 +97,14 @@
                   <targetClasses>
                     <glob>concord.core.hold.*</glob>
                     <glob>concord.core.recipe.Queue*</glob>
-                    <glob>concord.core.recipe.ReaderStep*</glob>
-                    <glob>concord.core.recipe.SharedPlaces*</glob>
+                    <glob>concord.core.recipe.KeptPlace*</glob>
+                    <glob>concord.core.recipe.SharedQueue*</glob>
                     <glob>concord.core.recipe.Waiter*</glob>
                     <glob>concord.core.watch.*</glob>
                   </targetClasses>
                   <targetTests>
                     <glob>concord.core.hold.*Test</glob>
                     <glob>concord.core.recipe.Queue*Test</glob>
-                    <glob>concord.core.recipe.ReaderStepTest</glob>
                     <glob>concord.core.recipe.Waiter*Test</glob>
                     <glob>concord.core.watch.CatchingUpTest</glob>
                     <glob>concord.core.watch.FailuresTest</glob>

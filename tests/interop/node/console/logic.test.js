@@ -8,7 +8,6 @@ const {parse, pretty, raw, stringify} = await load('lib/json');
 const {micros, size} = await load('lib/format');
 const {diff, folded} = await load('lib/diff');
 const {toCsv, toJsonLines} = await load('lib/export');
-const {placesOf} = await load('api/locks');
 const {findings} = await load('pages/overview/findings');
 
 test('values and revisions keep every digit', () => {
@@ -68,51 +67,6 @@ test('a folded diff keeps every changed line, and three lines around it', () => 
   assert.equal(
     rows.map(({sign, line}) => sign.trim() + line).join(),
     'a,-b,+B,c,d,e,⋯ 4 unchanged lines,j,k,l,-m,+M,n,o,p,⋯ 10 unchanged lines',
-  );
-});
-
-test('readers share a lock, but wait for an earlier writer', () => {
-  const entries = [...'rrwr'].map((mode, at) => ({
-    key: `rwlocks/a/${String(9 - at).repeat(16)}${mode}`,
-    lease: 1,
-    create_revision: at,
-  }));
-  assert.deepEqual(
-    placesOf(entries.reverse()).map(place => place.ahead),
-    [0, 0, 2, 1],
-  );
-});
-
-test("a recipe shares a queue with etcd's lock of its prefix, but not with a longer name", () => {
-  const entries = [
-    {key: 'locks/a/1f', lease: 31, value: '""', encoding: 'base64'},
-    {key: 'locks/a/b/0000000000000002', lease: 2},
-    {key: 'locks/a/0000000000000003', lease: 3},
-  ];
-  assert.deepEqual(
-    placesOf(entries.map((it, at) => ({...it, create_revision: at}))).map(
-      it => `${it.kind} ${it.name} ${it.ahead}`,
-    ),
-    ['etcd lock locks/a 0', 'Lock a 1', 'Lock a/b 0'],
-  );
-});
-
-test('every key in a queue is a place, but only a recipe owns its lease', () => {
-  const entries = [
-    {key: 'locks/a/.lock', value: '"AA=="', encoding: 'base64'},
-    {key: 'locks/a/'},
-    {key: 'locks/a/mine', lease: 7},
-    {key: 'locks/a/0000000000000003', lease: 3},
-    {key: 'locks/readme'},
-    {key: 'rwlocks/b/.lock'},
-    {key: 'rwlocks/b/0000000000000004r', lease: 4},
-    {key: 'shedlock/c', lease: 7, value: '"x"'},
-  ];
-  assert.deepEqual(
-    placesOf(entries.map((it, at) => ({...it, create_revision: at}))).map(
-      it => `${it.name} ${it.ahead}${it.ownsLease ? ' own' : ''}`,
-    ),
-    ['a 0', 'a 1', 'a 2', 'a 3 own', 'b 0', 'b 0 own', 'c 0'],
   );
 });
 

@@ -41,6 +41,7 @@ module concord.core {
             concord.web,
             org.apache.ratis;
     exports concord.core.hold to
+            concord.etcd,
             concord.telemetry,
             concord.web;
     exports concord.core.log to

@@ -181,7 +181,7 @@ final class AuditWriter implements Runnable {
             while (step()) {
                 // until it is closed
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             failures.incrementAndGet();
             failure = "the writer has failed: " + e;
             died = true;

@@ -105,7 +105,7 @@ final class AccessToken implements ClientInterceptor {
                     last = checked(secret);
                 }
                 hasWarned.set(false);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 if (!hasWarned.getAndSet(true)) {
                     // The message of an application's exception may quote the secret.
                     Object why = e instanceof ConcordException ? e.getMessage() : e.getClass();

@@ -64,7 +64,7 @@ final class Pipeline {
                 end(unanswered.getFirst().trace.during(this::sendUnanswered));
             } catch (ConcordException e) {
                 fail(e);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 do {
                     abandonFirst(e);
                 } while (!unanswered.isEmpty());

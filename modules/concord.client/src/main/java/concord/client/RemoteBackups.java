@@ -69,7 +69,7 @@ final class RemoteBackups {
     private static BackupDownload download(ResponseStream<CreateBackupResponse> incoming) {
         try {
             return new IncomingBackup(first(incoming), new Pieces(incoming), incoming);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             incoming.close();
             throw e;
         }

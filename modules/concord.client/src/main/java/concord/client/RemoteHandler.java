@@ -20,6 +20,7 @@ import concord.core.request.BackupRequest;
 import concord.core.request.Changed;
 import concord.core.request.Context;
 import concord.core.request.Handler;
+import concord.core.request.HoldRequest;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
@@ -150,7 +151,7 @@ record RemoteHandler(Remote client, Attachments attachments) implements Handler,
             case AccessRequest<?> access -> answer(access, remote);
             case MemberRequest<?> member -> answer(member, remote);
             case BackupRequest<?> backup -> new RemoteBackups(remote).answer(backup);
-            case ProtocolRequest<?> protocolRequest ->
+            case ProtocolRequest<?> _, HoldRequest<?> _ ->
                     throw new IllegalArgumentException("only a local member answers " + request);
             case AuditRequest<?> auditRequest ->
                     throw new ConcordException.InvalidRequest(

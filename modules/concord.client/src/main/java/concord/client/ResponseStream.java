@@ -51,7 +51,7 @@ final class ResponseStream<R> implements AutoCloseable {
             call.request(1);
             call.sendMessage(request);
             call.halfClose();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             stream.close();
             throw e;
         }

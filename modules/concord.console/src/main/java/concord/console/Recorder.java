@@ -59,7 +59,7 @@ final class Recorder implements Observer, OperatorPage {
         try {
             sample(concord.spi().vitals(), concord.memory());
             problem = Optional.empty();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             String why = "the console cannot take measurements (" + e + "): restart the member";
             if (problem.isEmpty()) {
                 System.getLogger("concord.console").log(Level.ERROR, why, e);

@@ -137,7 +137,7 @@ public final class PrefixMap<T> {
 
     /// Returns a local copy that a watch keeps up to date. The caller must close it.
     ///
-    /// @throws ConcordException.InvalidRequest if an existing value does not match the type
+    /// @throws ConcordException if the store refuses the caller, or no member answers
     public WatchedMap<T> watched() {
         return new WatchedMap<>(store, prefix, Range.prefix(prefix), conversion::read);
     }

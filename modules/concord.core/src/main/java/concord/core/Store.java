@@ -298,7 +298,7 @@ public interface Store {
 
     /// Returns a local copy of one key that a watch keeps up to date. The caller must close it.
     ///
-    /// @throws ConcordException.InvalidRequest if the current value does not match the type
+    /// @throws ConcordException if the store refuses the caller, or no member answers
     /// @since 0.8.0
     default <T> WatchedKey<T> watched(String key, Class<T> type) {
         Range only = Range.closed(Key.of(key), Key.of(key));

@@ -33,6 +33,13 @@ public final class WatchedKey<T> implements AutoCloseable {
         map.onChange((name, object) -> listener.accept(object));
     }
 
+    /// Returns why the copy may be stale, or empty while it is current.
+    ///
+    /// @since 0.9.0
+    public Optional<String> problem() {
+        return map.problem();
+    }
+
     /// Stops receiving updates. The last state remains readable.
     @Override
     public void close() {

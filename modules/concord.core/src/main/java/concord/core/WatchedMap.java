@@ -1,24 +1,27 @@
 package concord.core;
 
-import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
+import concord.core.hold.BackgroundMirror;
+import concord.core.hold.BackgroundMirror.Start;
 import concord.core.log.QueuedLogger;
 import concord.core.value.Unquoted;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// A local copy of a [PrefixMap] that a watch keeps up to date. It suits read-mostly data such as
 /// feature flags. Reads never contact the store and may be stale; while no server is reachable, or
-/// the token is refused, they return the last known state, and a warning is logged.
+/// the token is refused, they return the last known state, and [#problem] says why.
 ///
 /// ```java
 /// try (WatchedMap<Boolean> flags = store.map("flags/", Boolean.class).watched()) {
@@ -28,42 +31,49 @@ import java.util.function.Function;
 ///
 /// It is thread-safe. A read can miss a write that the same thread has just made.
 ///
-/// An update that does not match the type is logged, and the previous object is retained. A JSON
-/// `null` counts as absent. The keys of a transaction arrive one by one;
-/// [concord.core.recipe.LiveConfig] applies them together. Close the map before its store.
+/// A value that does not match the type is skipped, so that its name keeps its previous object or
+/// stays absent. That is logged, and is a [#problem] too. A JSON `null` counts as absent. The keys
+/// of a transaction arrive one by one; [concord.core.recipe.LiveConfig] applies them together. The
+/// map ends with its store.
 ///
 /// @param <T> the value type
 public final class WatchedMap<T> implements AutoCloseable {
 
     private static final System.Logger LOG = QueuedLogger.named("concord");
-    private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private final Store store;
     private final String prefix;
     private final Range range;
     private final Function<Value, T> read;
     private final Map<String, T> objects = new ConcurrentHashMap<>();
 
-    /// The values that the objects were read from. After the start, only the follower uses it.
+    /// The values that the objects were read from. After the start, only the mirror uses it.
     private final Map<String, Value> values = new HashMap<>();
 
+    /// The names whose stored values do not match the type.
+    private final Set<String> skipped = new ConcurrentSkipListSet<>();
+
     private final List<BiConsumer<String, Optional<T>>> listeners = new CopyOnWriteArrayList<>();
-    private final Thread follower;
-    private volatile boolean closed;
+    private final BackgroundMirror mirror;
 
     /// @param range the keys to follow, which all begin with the prefix
     WatchedMap(Store store, String prefix, Range range, Function<Value, T> read) {
-        this.store = store;
         this.prefix = prefix;
         this.range = range;
         this.read = read;
-        Page page = list();
-        for (Entry entry : page.entries()) {
-            accept(name(entry.key()), Optional.of(entry.value()));
-        }
-        long next = page.revision() + 1;
-        this.follower =
-                Thread.ofVirtual().name("concord-follow " + prefix).start(() -> follow(next));
+        this.mirror =
+                new BackgroundMirror(store, prefix, range) {
+                    @Override
+                    protected long replace(Store source) {
+                        return load(source);
+                    }
+
+                    @Override
+                    protected void apply(Changes next) {
+                        next.changes().forEach(it -> set(name(it.key()), it.entry()));
+                    }
+                };
+        mirror.start(
+                Thread.ofVirtual().name("concord-follow " + prefix), Start.read(store, this::load));
     }
 
     /// Returns the object stored under a name, or empty if absent.
@@ -84,81 +94,61 @@ public final class WatchedMap<T> implements AutoCloseable {
         listeners.add(listener);
     }
 
-    private Page list() {
-        return store.list(range.limit(Integer.MAX_VALUE));
+    /// Returns why the copy may be stale, or empty while it is current.
+    ///
+    /// @since 0.9.0
+    public Optional<String> problem() {
+        return mirror.problem()
+                .or(() ->
+                        skipped.stream()
+                                .findFirst()
+                                .map(it ->
+                                        "The value of '%s' does not match the type."
+                                                .formatted(prefix + it)));
     }
 
     private String name(Key key) {
         return key.toString().substring(prefix.length());
     }
 
-    private void follow(long first) {
-        long next = first;
-        boolean isBehind = false;
-        boolean isFailing = false;
-        while (!closed) {
-            try {
-                if (isBehind) {
-                    next = reload() + 1;
-                    isBehind = false;
-                }
-                try (Watcher watcher = store.watch(Watch.range(range).from(next))) {
-                    isFailing = false;
-                    while (!closed) {
-                        Changes changes = watcher.next();
-                        changes.changes().forEach(change -> set(change.key(), change.entry()));
-                        next = changes.revision() + 1;
-                    }
-                }
-            } catch (ConcordException.Compacted e) {
-                isBehind = true;
-            } catch (ConcordException e) {
-                LOG.log(
-                        isFailing || closed ? DEBUG : WARNING,
-                        "Cannot follow '%s': %s. Its last values apply until a retry succeeds."
-                                .formatted(prefix, e.getMessage()));
-                isFailing = true;
-                pause();
-            }
-        }
-    }
-
-    /// Reloads the current state after the watch has fallen behind the history.
-    ///
-    /// @return the revision of that state
-    private long reload() {
-        Page page = list();
-        Map<String, T> gone = new TreeMap<>(objects);
+    /// Replaces all entries, and returns their revision.
+    private long load(Store store) {
+        Page page = store.list(range.limit(Integer.MAX_VALUE));
+        Set<String> gone = new TreeSet<>(values.keySet());
+        gone.addAll(skipped);
         for (Entry entry : page.entries()) {
             gone.remove(name(entry.key()));
-            set(entry.key(), Optional.of(entry));
+            set(name(entry.key()), Optional.of(entry));
         }
-        gone.keySet().forEach(name -> accept(name, Optional.empty()));
+        gone.forEach(name -> set(name, Optional.empty()));
         return page.revision();
     }
 
     /// Compares the stored values, because an application's `equals` may compare only an id.
-    private void set(Key key, Optional<Entry> entry) {
-        String name = name(key);
+    private void set(String name, Optional<Entry> entry) {
         Optional<Value> value = entry.map(Entry::value);
         try {
             if (!value.equals(Optional.ofNullable(values.get(name)))) {
                 accept(name, value);
             }
-        } catch (RuntimeException | Error e) {
+            skipped.remove(name);
+        } catch (OutOfMemoryError e) {
+            throw e; // the value may be good, so the mirror delivers it again
+        } catch (Throwable e) {
+            skipped.add(name);
             // The exception's message may quote the value, and that may be a secret.
             LOG.log(
                     WARNING,
                     "'%s' keeps its previous value: the conversion threw %s. Read the key to see why."
-                            .formatted(key, e.getClass().getSimpleName()));
+                            .formatted(prefix + name, e.getClass().getSimpleName()));
         }
     }
 
     private void accept(String name, Optional<Value> value) {
         Optional<T> object = value.map(read);
         if (object.isPresent()) {
-            values.put(name, value.orElseThrow());
             objects.put(name, object.get());
+            values.put(name, value.orElseThrow());
             tell(name, object);
         } else if (values.remove(name) != null) {
             objects.remove(name);
@@ -170,7 +160,7 @@ public final class WatchedMap<T> implements AutoCloseable {
         for (BiConsumer<String, Optional<T>> listener : listeners) {
             try {
                 listener.accept(name, object);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 LOG.log(
                         WARNING,
                         "A listener of '" + prefix + "' failed. It stays registered.",
@@ -179,18 +169,9 @@ public final class WatchedMap<T> implements AutoCloseable {
         }
     }
 
-    private void pause() {
-        try {
-            Thread.sleep(RETRY);
-        } catch (InterruptedException e) {
-            // interrupted by close()
-        }
-    }
-
     /// Stops receiving updates. The last state remains readable.
     @Override
     public void close() {
-        closed = true;
-        follower.interrupt();
+        mirror.close();
     }
 }

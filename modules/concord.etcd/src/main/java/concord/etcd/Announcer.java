@@ -48,7 +48,7 @@ final class Announcer implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             // closed
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             String why = "the thread concord-announce has died (" + e + "): restart the member";
             System.getLogger("concord.etcd").log(Level.ERROR, why, e);
             death = why;

@@ -1,6 +1,7 @@
 package concord.etcd;
 
 import com.google.protobuf.ByteString;
+import concord.core.Change;
 import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Condition;
@@ -19,80 +20,118 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.facade.AccessFacade;
+import concord.core.hold.Layout;
+import concord.core.hold.Mirror;
 import concord.core.request.KeyRequest;
+import concord.core.spi.Surroundings;
 import io.grpc.Status.Code;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 
 /// The contenders for a lock or an election: the keys `name/<lease id>`. The oldest key wins.
-/// etcd's client libraries use the same layout, so they and the server exclude each other.
-final class Candidates {
+/// etcd's client libraries use the same [Layout], so they and the server exclude each other.
+///
+/// It is the mirror of those keys for one call, and only that call's thread uses it.
+final class Candidates extends Mirror<Client> {
 
     private static final long RETRY_NANOS = 1_000_000_000;
 
     private final Client client;
-    private final ByteString prefix;
+    private final ByteString name;
     private final Range range;
+    private final Map<Key, Entry> queue = new HashMap<>();
+    private long revision;
 
     Candidates(Client client, ByteString name) {
+        super(Surroundings.REAL::nanoTime);
         this.client = client;
-        this.prefix = name.concat(ByteString.copyFromUtf8("/"));
-        this.range = Range.prefix(prefix.toByteArray());
+        this.name = name;
+        this.range = Range.prefix(name.concat(ByteString.copyFromUtf8("/")).toByteArray());
+        client.call().whenEnded(this::close);
     }
 
-    static Optional<Entry> first(Collection<Entry> candidates) {
-        return candidates.stream().min(Comparator.comparingLong(Entry::createRevision));
+    /// Returns the revision that the copy shows.
+    long revision() {
+        return revision;
     }
 
-    CountedPage read() {
-        return client.read(range, Consistency.STRONG);
+    /// Reads the queue or waits a little for its next change, and returns its first key.
+    Optional<Entry> nextLeader() {
+        step(client, Client.CHECK_INTERVAL);
+        return Layout.first(queue.values());
     }
 
     /// Joins the queue, or keeps the lease's place in it, and waits to be first.
     Entry acquire(long lease, Value value) {
-        Key key = Keys.key(prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16))));
+        Key key = Keys.key(name.concat(ByteString.copyFromUtf8(Layout.endOfEtcdKey(lease))));
         Put put = Put.of(key, value).lifetime(new Lifetime.Leased(lease));
         TxnResult joined = client.ask(new KeyRequest.Execute(Txn.of(put, new CountedRange(range))));
         try {
-            return awaitFirst(key, (CountedPage) joined.results().getLast());
+            startAfter(replace((CountedPage) joined.results().getLast()));
+            return awaitFirst(key);
         } catch (RuntimeException e) {
             leave(key, joined.revision());
             throw e;
+        } finally {
+            close();
         }
     }
 
-    private Entry awaitFirst(Key key, CountedPage joined) {
-        for (CountedPage queue = joined; ; queue = read()) {
-            Entry own =
-                    queue.entries().stream()
-                            .filter(it -> it.key().equals(key))
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    EtcdError.other(Code.UNKNOWN, "mutex: session is expired"));
-            Optional<Entry> ahead =
-                    queue.entries().stream()
-                            .filter(it -> it.createRevision() < own.createRevision())
-                            .max(Comparator.comparingLong(Entry::createRevision));
-            if (ahead.isEmpty()) {
+    /// As in etcd, only a linearizable read grants the lock.
+    private Entry awaitFirst(Key key) {
+        while (true) {
+            Entry own = queue.get(key);
+            if (own == null) {
+                throw EtcdError.other(Code.UNKNOWN, "mutex: session is expired");
+            } else if (!isBlocked(own)) {
                 return own;
             }
-            awaitTurn(own, ahead.get(), queue.revision());
+            while (own.equals(queue.get(key)) && isBlocked(own)) {
+                step(client, Client.CHECK_INTERVAL);
+                client.check();
+            }
+            discard();
+            startAfter(read(client));
         }
     }
 
-    private void awaitTurn(Entry own, Entry ahead, long revision) {
-        Set<Key> keys = Set.of(own.key(), ahead.key());
-        try {
-            follow(
-                    revision,
-                    changes -> changes.changes().stream().noneMatch(it -> keys.contains(it.key())));
-        } catch (ConcordException.Compacted e) {
-            // The caller reads the queue again.
+    private boolean isBlocked(Entry own) {
+        return Layout.ETCD.ahead(own, queue.values()).findAny().isPresent();
+    }
+
+    @Override
+    protected long read(Client source) {
+        return replace(source.read(range, Consistency.STRONG));
+    }
+
+    private long replace(CountedPage page) {
+        queue.clear();
+        page.entries().forEach(it -> queue.put(it.key(), it));
+        revision = page.revision();
+        return revision;
+    }
+
+    @Override
+    protected Watcher watch(Client source, long from) {
+        return source.ask(
+                new KeyRequest.Follow(Watch.range(range).from(from)), Consistency.EVENTUAL);
+    }
+
+    @Override
+    protected void apply(Changes changes) {
+        for (Change change : changes.changes()) {
+            queue.compute(change.key(), (_, _) -> change.entry().orElse(null));
         }
+        revision = changes.revision();
+    }
+
+    /// The watch is silent only while this member has no leader. etcd's callers choose with
+    /// `hasleader` whether they wait through that.
+    @Override
+    protected boolean confirm(Client source) {
+        return true;
     }
 
     /// Gives up a place, unless a retry of the call has taken it over and may hold the lock by now.
@@ -129,19 +168,6 @@ final class Candidates {
             return true;
         } catch (ConcordException e) {
             return !e.isTransient() || access.handler().hasEnded();
-        }
-    }
-
-    /// Passes on the changes after a revision until the listener returns false.
-    void follow(long revision, Predicate<Changes> listener) {
-        try (Watcher watcher =
-                client.ask(
-                        new KeyRequest.Follow(Watch.range(range).from(revision + 1)),
-                        Consistency.EVENTUAL)) {
-            client.call().whenEnded(watcher::close);
-            while (watcher.poll(Client.CHECK_INTERVAL).map(listener::test).orElse(true)) {
-                client.check();
-            }
         }
     }
 }

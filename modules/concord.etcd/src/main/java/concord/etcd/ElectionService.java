@@ -2,10 +2,8 @@ package concord.etcd;
 
 import com.google.protobuf.Message;
 import concord.core.Amend;
-import concord.core.Change;
 import concord.core.Comparison;
 import concord.core.Condition;
-import concord.core.CountedPage;
 import concord.core.Delete;
 import concord.core.Entry;
 import concord.core.Key;
@@ -24,8 +22,6 @@ import concord.etcd.pb.ProclaimRequest;
 import concord.etcd.pb.UnlockRequest;
 import io.grpc.Status.Code;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -114,35 +110,23 @@ record ElectionService(Node node) {
     }
 
     private Message leader(Client client, LeaderRequest request) {
-        CountedPage queue = new Candidates(client, request.getName()).read();
-        return Candidates.first(queue.entries())
-                .map(it -> response(it, queue.revision()))
+        var candidates = new Candidates(client, request.getName());
+        return candidates
+                .nextLeader()
+                .map(it -> response(it, candidates.revision()))
                 .orElseThrow(() -> EtcdError.other(Code.UNKNOWN, "election: no leader"));
     }
 
     private void observe(Client client, LeaderRequest request, Consumer<Message> answers) {
-        Candidates candidates = new Candidates(client, request.getName());
-        CountedPage start = candidates.read();
-        Map<Key, Entry> queue = new HashMap<>();
-        start.entries().forEach(it -> queue.put(it.key(), it));
-        Candidates.first(queue.values())
-                .ifPresent(it -> answers.accept(response(it, start.revision())));
-        candidates.follow(
-                start.revision(),
-                changes -> {
-                    Optional<Entry> before = Candidates.first(queue.values());
-                    for (Change change : changes.changes()) {
-                        change.entry()
-                                .ifPresentOrElse(
-                                        it -> queue.put(it.key(), it),
-                                        () -> queue.remove(change.key()));
-                    }
-                    Optional<Entry> after = Candidates.first(queue.values());
-                    if (after.isPresent() && !after.equals(before)) {
-                        answers.accept(response(after.get(), changes.revision()));
-                    }
-                    return true;
-                });
+        try (var candidates = new Candidates(client, request.getName())) {
+            for (Optional<Entry> before = Optional.empty(); ; client.check()) {
+                Optional<Entry> leader = candidates.nextLeader();
+                if (leader.isPresent() && !leader.equals(before)) {
+                    answers.accept(response(leader.get(), candidates.revision()));
+                }
+                before = leader;
+            }
+        }
     }
 
     private Message response(Entry leader, long revision) {

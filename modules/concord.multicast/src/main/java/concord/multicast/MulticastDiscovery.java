@@ -207,7 +207,7 @@ final class MulticastDiscovery implements Discovery {
                     next = System.nanoTime() + INTERVAL.toNanos();
                 }
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             String why = "multicast discovery has stopped (" + e + "): restart the member";
             LOG.log(Level.ERROR, why, e);
             problem = Optional.of(why);

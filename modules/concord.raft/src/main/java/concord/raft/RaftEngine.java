@@ -386,7 +386,7 @@ final class RaftEngine implements Engine, Seating, Surviving {
             }
             cluster.start(end, Optional.empty());
             return cluster;
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             failStop.fail(
                     "this member could not become a cluster ("
                             + e.getMessage()

@@ -64,7 +64,7 @@ public final class TestCluster implements AutoCloseable {
     void form() {
         try {
             openAll(ids());
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             close();
             throw e;
         }
@@ -78,7 +78,7 @@ public final class TestCluster implements AutoCloseable {
                 id -> {
                     try {
                         open(id, members);
-                    } catch (RuntimeException | Error e) {
+                    } catch (Throwable e) {
                         synchronized (failures) {
                             failures.put(id, e);
                         }

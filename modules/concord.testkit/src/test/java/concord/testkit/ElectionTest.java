@@ -115,15 +115,15 @@ class ElectionTest {
         }
     }
 
-    /// Starts work that waits for its interrupt, and then for a latch.
-    private CompletableFuture<Boolean> work(Candidacy candidacy, CountDownLatch mayEnd)
+    /// Starts work that waits for its interrupt, and then ignores all further ones.
+    private CompletableFuture<Boolean> work(Candidacy candidacy, CompletableFuture<Boolean> mayEnd)
             throws InterruptedException {
         LeaderWork work =
                 _ -> {
                     events.add("working");
-                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                    awaitInterrupt();
                     events.add("interrupted, leading: " + candidacy.isLeader());
-                    mayEnd.await();
+                    mayEnd.join();
                     events.add("work ended");
                     Thread.currentThread().interrupt();
                 };
@@ -140,7 +140,7 @@ class ElectionTest {
         try (Candidacy candidacy = nominate("a")) {
             assertEquals("a won", events.take());
             assertEquals(candidates().getFirst().createRevision(), candidacy.token().orElseThrow());
-            var ran = work(candidacy, new CountDownLatch(0));
+            var ran = work(candidacy, CompletableFuture.completedFuture(true));
             depose();
             assertEquals("interrupted, leading: false", events.take());
             assertEquals(List.of("work ended", "a lost"), List.of(events.take(), events.take()));
@@ -155,14 +155,14 @@ class ElectionTest {
             try (Candidacy second = nominate("b")) {
                 Await.until("two candidates", () -> candidates().size() == 2);
                 assertFalse(second.runIfLeader(_ -> events.add("b works")));
-                var mayEnd = new CountDownLatch(1);
+                var mayEnd = new CompletableFuture<Boolean>();
                 var _ = work(first, mayEnd);
 
                 first.resign();
                 assertEquals("interrupted, leading: false", events.take());
                 assertFalse(first.runIfLeader(_ -> events.add("a works again")));
                 assertEquals(Optional.of("a"), election.leader());
-                mayEnd.countDown();
+                mayEnd.complete(true);
                 assertEquals(
                         List.of("work ended", "a lost", "b won"),
                         List.of(events.take(), events.take(), events.take()));
@@ -179,7 +179,7 @@ class ElectionTest {
         try (Candidacy stuck =
                 quick.nominate("a", _ -> events.add("won"), () -> events.add("lost"))) {
             assertEquals("won", events.take());
-            var mayEnd = new CountDownLatch(1);
+            var mayEnd = new CompletableFuture<Boolean>();
             var _ = work(stuck, mayEnd);
             stuck.resign();
             assertEquals("interrupted, leading: false", events.take());
@@ -188,7 +188,7 @@ class ElectionTest {
             try (var _ = election.campaign("b", Await.PATIENCE).orElseThrow()) {
                 assertTrue(stuck.problem().orElseThrow().contains("ignores its interrupt"));
                 assertEquals(1, candidates().size());
-                mayEnd.countDown();
+                mayEnd.complete(true);
                 Await.until("no problem", () -> stuck.problem().isEmpty());
             }
             assertEquals(List.of("work ended", "won"), List.of(events.take(), events.take()));
@@ -221,6 +221,10 @@ class ElectionTest {
                 }));
     }
 
+    private static void awaitInterrupt() {
+        assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+    }
+
     @Test
     void nestedWorkLeavesTheInterruptOfTheOuterWork() throws InterruptedException {
         try (Candidacy outer = nominate("a");
@@ -235,6 +239,9 @@ class ElectionTest {
                                 inner.runIfLeader(_ -> {
                                     outer.resign();
                                     inner.resign();
+                                    // The outer one is interrupted first, and the inner one next.
+                                    awaitInterrupt();
+                                    awaitInterrupt();
                                 }));
                         assertTrue(Thread.currentThread().isInterrupted());
                     }));

@@ -37,6 +37,7 @@ final class Api {
                         new IndexRoutes(concord).routes(),
                         new LeaseRoutes(concord).routes(),
                         new LockRoutes(concord).routes(),
+                        new HoldRoutes(concord).routes(),
                         new WatchRoutes(concord).routes(),
                         new StatusRoutes(concord).routes(),
                         new OperatorRoutes(concord).routes(),

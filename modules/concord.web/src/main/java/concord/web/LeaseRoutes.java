@@ -10,6 +10,7 @@ import concord.core.Key;
 import concord.core.Lease;
 import concord.core.Leases;
 import concord.core.Store;
+import concord.core.hold.Layout;
 import concord.json.EntryJson;
 import concord.json.JsonOutput;
 import concord.json.results.LeaseJson;
@@ -102,7 +103,7 @@ final class LeaseRoutes {
 
         static Survey of(Lease lease, Store store) {
             List<Key> keys = store.leases().keys(lease.id());
-            String end = "/" + Long.toString(lease.id(), 16);
+            String end = Layout.endOfEtcdKey(lease.id());
             return new Survey(
                     lease,
                     keys.size(),

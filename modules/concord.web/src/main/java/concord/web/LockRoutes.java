@@ -11,10 +11,10 @@ import concord.core.hold.Heartbeat;
 import concord.core.hold.Hold;
 import concord.core.hold.Holder;
 import concord.core.hold.Holds;
+import concord.core.hold.Layout;
 import concord.core.hold.Share;
 import concord.core.hold.Share.Owned;
 import concord.core.hold.WaitingRoom;
-import concord.core.recipe.Claim.Kind;
 import concord.core.request.RequestParts;
 import concord.json.JsonFields;
 import concord.json.JsonOutput;
@@ -46,16 +46,16 @@ final class LockRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.post(LOCK, it -> acquire(it, Kind.LOCK), TIMEOUT),
-                Route.get(LOCK, it -> holder(it, Kind.LOCK), CONSISTENCY, TIMEOUT),
-                Route.post(ELECTION, it -> acquire(it, Kind.ELECTION), TIMEOUT),
-                Route.get(ELECTION, it -> holder(it, Kind.ELECTION), CONSISTENCY, TIMEOUT),
+                Route.post(LOCK, it -> acquire(it, Layout.LOCK), TIMEOUT),
+                Route.get(LOCK, it -> holder(it, Layout.LOCK), CONSISTENCY, TIMEOUT),
+                Route.post(ELECTION, it -> acquire(it, Layout.ELECTION), TIMEOUT),
+                Route.get(ELECTION, it -> holder(it, Layout.ELECTION), CONSISTENCY, TIMEOUT),
                 Route.post("/holds/renew", this::renew, TIMEOUT),
                 Route.post("/holds/release", this::release, TIMEOUT),
                 Route.post("/partitions/{name}/heartbeat", this::heartbeat, TIMEOUT));
     }
 
-    private Answer acquire(Exchange exchange, Kind kind) {
+    private Answer acquire(Exchange exchange, Layout kind) {
         JsonFields body = resolver.json(exchange, "{\"ttl\": seconds, \"wait\": seconds}");
         if (!body.has("ttl")) {
             throw new ConcordException.InvalidRequest(
@@ -79,7 +79,7 @@ final class LockRoutes {
     }
 
     /// Many clients add a slash to a path, which would name another lock.
-    private static String queue(Exchange exchange, Kind kind) {
+    private static String queue(Exchange exchange, Layout kind) {
         if (exchange.parameter().endsWith("/")) {
             throw new ConcordException.InvalidRequest(
                     "the name '" + exchange.parameter() + "' ends with a slash; remove it");
@@ -100,7 +100,7 @@ final class LockRoutes {
         return (int) value;
     }
 
-    private Answer holder(Exchange exchange, Kind kind) {
+    private Answer holder(Exchange exchange, Layout kind) {
         Optional<Holder> holder = Holder.of(resolver.store(exchange), queue(exchange, kind));
         return Answer.ok(data -> {
             data.flag("held", holder.isPresent());

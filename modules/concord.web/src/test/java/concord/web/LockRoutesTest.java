@@ -4,9 +4,11 @@ import static concord.web.Expect.ok;
 import static concord.web.Expect.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import concord.core.Put;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
@@ -16,6 +18,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -49,6 +53,37 @@ class LockRoutesTest {
 
         assertEquals(400, server.post("/locks/job/", "{\"ttl\":100}").statusCode());
         assertEquals(400, server.get("/locks/job/").statusCode());
+    }
+
+    @Test
+    void theListHasEachKindOfHoldAndTellsSinceWhen() throws Exception {
+        JsonNode grant = data(server.post("/locks/job", "{\"ttl\":100,\"holder\":\"ann\"}"));
+        data(server.post("/partitions/relay/heartbeat", "{" + ID + ",\"count\":1,\"ttl\":100}"));
+        store.leases().grant(31, Duration.ofHours(1));
+        var _ = store.put(Put.of("locks/job/1f", Value.raw(new byte[0])).lease(31));
+
+        JsonNode holds = data(server.get("/holds")).path("holds");
+
+        assertEquals(
+                List.of(
+                        "lock job 0",
+                        "etcd-lock locks/job 1",
+                        "member relay 0",
+                        "partition relay/0 0"),
+                holds.valueStream()
+                        .map(it ->
+                                it.path("kind").asText()
+                                        + " "
+                                        + it.path("name").asText()
+                                        + " "
+                                        + it.path("ahead"))
+                        .toList());
+        assertEquals(grant.path("token"), holds.path(0).path("token"));
+        for (JsonNode hold : holds) {
+            JsonNode since = data(server.get("/holds/since?key=" + hold.path("key").asText()));
+            assertFalse(Instant.parse(since.path("since").asText()).isAfter(store.now()));
+        }
+        assertEquals(404, server.get("/holds/since?key=locks/job/none").statusCode());
     }
 
     @Test

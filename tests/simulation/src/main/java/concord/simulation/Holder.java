@@ -10,7 +10,7 @@ public enum Holder {
     LEASE("concord/core/recipe/KeptLease", "end renewal expiry"),
     RECIPES("concord/core/recipe/RecipeRuntime", "queues"),
     WAITERS("concord/core/recipe/Waiters", "threads"),
-    QUEUE_READER("concord/core/recipe/QueueReader", "watcher"),
+    QUEUE_MIRROR("concord/core/hold/QueueMirror", "watcher"),
     SLOTS("concord/core/recipe/QueueSlots", "line"),
     LANE("concord/core/recipe/Lane", "running waiting"),
     UPDATES("concord/core/recipe/Updates", "waiting"),

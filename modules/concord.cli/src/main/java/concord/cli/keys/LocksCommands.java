@@ -34,7 +34,7 @@ public final class LocksCommands {
                         .example("concord locks list")
                         .runs(LocksCommands::list),
                 Command.ofServer("revoke", "Breaks a lock, or makes a leader step down.")
-                        .parameter(NAME, "Name of the lock or election.")
+                        .parameter(NAME, "Name of the lock, election or partition.")
                         .option(TOKEN, "NUMBER", "The holder or waiter. Default: the only holder.")
                         .note("The holder may go on working until it notices.")
                         .example("concord locks revoke nightly-report")
@@ -77,7 +77,11 @@ public final class LocksCommands {
 
     private static String state(Claim claim) {
         if (claim.ahead() == 0) {
-            return claim.kind() == Claim.Kind.ELECTION ? "leads" : "holds";
+            return switch (claim.kind()) {
+                case ELECTION -> "leads";
+                case PARTITION -> "owns";
+                default -> "holds";
+            };
         }
         return claim.kind() == Claim.Kind.SEMAPHORE
                 ? "position " + (claim.ahead() + 1)
@@ -100,8 +104,9 @@ public final class LocksCommands {
         String name = call.parameter(NAME);
         OptionalLong token = call.number(TOKEN);
         List<String> unreadable = new ArrayList<>();
+        List<Claim> named = Claim.list(call.store(), name, unreadable::add);
         List<Claim> meant =
-                Claim.list(call.store(), name, unreadable::add).stream()
+                named.stream()
                         .filter(it -> it.name().equals(name))
                         .filter(it ->
                                 token.isPresent()
@@ -131,6 +136,9 @@ public final class LocksCommands {
             throw new ConcordException.Forbidden(
                     "cannot tell whether '" + name + "' has such a holder: " + refusal(unreadable));
         }
+        if (meant.isEmpty()) {
+            refuseGroup(name, named);
+        }
         int revoked = 0;
         try {
             for (Claim claim : meant) {
@@ -149,5 +157,15 @@ public final class LocksCommands {
         String from = claim.holder().isEmpty() ? "" : " from " + Table.clean(claim.holder());
         call.answer().tell("revoked " + name + from, json -> fields(json, claim));
         return ExitCode.OK;
+    }
+
+    private static void refuseGroup(String name, List<Claim> named) {
+        for (Claim claim : named) {
+            if (claim.kind() == Claim.Kind.PARTITION && claim.name().startsWith(name + "/")) {
+                throw new UsageException(
+                        "'%s' is a group of partitions; name one of them, such as '%s'"
+                                .formatted(name, Table.clean(claim.name())));
+            }
+        }
     }
 }

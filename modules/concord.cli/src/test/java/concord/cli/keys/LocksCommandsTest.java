@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.cli.Commands;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Settings;
@@ -88,6 +89,23 @@ class LocksCommandsTest {
         assertTrue(Claim.list(store, "job").getFirst().since().orElseThrow().isAfter(joined));
         store.compact(store.put("other", 1).revision());
         assertEquals(Optional.empty(), Claim.list(store, "job").getFirst().since());
+    }
+
+    @Test
+    void aPartitionIsListedAndRevokedByItsNumber() {
+        for (String key : List.of("0", "1", "member-1")) {
+            store.put(
+                    "partitions/relay/" + key,
+                    Value.json("{\"holder\":\"ada\"}"),
+                    Lifetime.ttl(LONG));
+        }
+        assertEquals(List.of("relay/0|partition|owns|ada", "relay/1|partition|owns|ada"), list());
+
+        String refusal = concord.run("locks", "revoke", "relay").err();
+        concord.run("locks", "revoke", "relay/1").ok();
+
+        assertTrue(refusal.contains("such as 'relay/0'"), refusal);
+        assertEquals(List.of("relay/0|partition|owns|ada"), list());
     }
 
     @Test

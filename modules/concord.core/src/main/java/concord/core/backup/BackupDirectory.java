@@ -101,7 +101,7 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
             HeldFiles.move(temporary, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             files().forceDirectory();
             return whole.about().named(name, whole.bytes(), whole.stateHash());
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             HeldFiles.deleteIfExists(temporary);
             throw e;
         }
@@ -128,7 +128,7 @@ public record BackupDirectory(Path path, DiskReserve reserve) {
             try {
                 BackupFormat.Whole whole = write(temporary, source, false);
                 return new Written(whole, temporary, Files.newInputStream(temporary));
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (Throwable e) {
                 HeldFiles.deleteIfExists(temporary);
                 throw e;
             }

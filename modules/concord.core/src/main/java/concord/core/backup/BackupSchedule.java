@@ -108,7 +108,7 @@ public final class BackupSchedule implements AutoCloseable {
             if (hasWork && ticksToSkip == 0 && !untilDue.covers(now)) {
                 untilDue = new Pause(now, step(hasTurn, isLeader, now));
             }
-        } catch (RuntimeException | Error e) { // neither a bug nor a full heap ends the schedule
+        } catch (Throwable e) { // neither a bug nor a full heap ends the schedule
             ticksToSkip = RETRY_TICKS;
             failed(e);
         }

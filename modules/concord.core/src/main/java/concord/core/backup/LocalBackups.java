@@ -215,7 +215,7 @@ public final class LocalBackups implements Backups {
         try {
             calls.write(new Command.Tick(0), reply -> reply, context.timeout());
             return asked.join(); // the entry has been applied here
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             if (!asked.cancel(false)) {
                 asked.join().close();
             }

@@ -69,7 +69,7 @@ final class Restoration {
                     new RestoreCommand.Commit(id, check.get()),
                     reply -> (Reply.Counted) reply,
                     COMMIT_TIMEOUT);
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             abort(e);
             throw e;
         }

@@ -3,6 +3,7 @@ package concord.core.facade;
 import concord.core.Key;
 import concord.core.Lease;
 import concord.core.Leases;
+import concord.core.Store;
 import concord.core.request.Context;
 import concord.core.request.Handler;
 import concord.core.request.LeaseRequest;
@@ -12,6 +13,14 @@ import java.util.Optional;
 
 /// Leases on top of a handler.
 public record LeasesFacade(Handler handler, Context context) implements Leases {
+
+    /// Returns the handler of the member or the client behind a store. That works through an
+    /// application's wrapper too, which hands out the leases of the store that it wraps.
+    public static Optional<Handler> handlerBehind(Store store) {
+        return store.leases() instanceof LeasesFacade own
+                ? Optional.of(own.handler)
+                : Optional.empty();
+    }
 
     @Override
     public Lease grant(Duration ttl) {

@@ -26,6 +26,7 @@ import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.Written;
 import concord.core.request.Context;
+import concord.core.request.FencedWriter;
 import concord.core.request.Handler;
 import concord.core.request.KeyRequest;
 import concord.core.request.MemberRequest;
@@ -46,7 +47,8 @@ import java.util.stream.Stream;
 /// @param context their options
 public record StoreFacade(Handler handler, Context context) implements Store {
 
-    private <R> R ask(Request<R> request) {
+    /// Sends a request with the options of this view.
+    public <R> R ask(Request<R> request) {
         return handler.handle(request, context);
     }
 
@@ -92,7 +94,10 @@ public record StoreFacade(Handler handler, Context context) implements Store {
 
     @Override
     public TxnResult txn(Txn txn) {
-        return ask(new KeyRequest.Execute(txn));
+        var request = new KeyRequest.Execute(txn);
+        return FencedWriter.CURRENT.isBound()
+                ? FencedWriter.CURRENT.get().write(txn, () -> ask(request))
+                : ask(request);
     }
 
     @Override

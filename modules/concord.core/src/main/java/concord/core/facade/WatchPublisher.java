@@ -60,7 +60,7 @@ public final class WatchPublisher implements Flow.Publisher<Changes> {
         private void run() {
             try {
                 subscriber.onSubscribe(this);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 watch.get().close();
                 throw e;
             }
@@ -75,7 +75,7 @@ public final class WatchPublisher implements Flow.Publisher<Changes> {
                         subscriber.onNext(watcher.next());
                     }
                 }
-            } catch (InterruptedException | RuntimeException | Error e) {
+            } catch (Throwable e) {
                 if (!cancelled.get()) {
                     subscriber.onError(e);
                 }

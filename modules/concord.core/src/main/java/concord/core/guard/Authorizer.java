@@ -31,6 +31,7 @@ import concord.core.request.BackupRequest;
 import concord.core.request.Context;
 import concord.core.request.Futures;
 import concord.core.request.Handler;
+import concord.core.request.HoldRequest;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
@@ -104,6 +105,7 @@ record Authorizer(Handler next, Caller caller) {
             // A lease needs the permission on all of its keys: DELETE to revoke it, WRITE to renew
             // it, READ to list them. A lease without keys has no owner and needs the permission on
             // any key.
+            case HoldRequest<?> hold -> check(hold.write(), context);
             case LeaseRequest.Grant grant -> caller.requireSomewhere(WRITE);
             case LeaseRequest.GrantChosen grantChosen -> caller.requireSomewhere(WRITE);
             case LeaseRequest.GrantAndPut(var ttl, Put put) -> checkKey(WRITE, put);

@@ -13,6 +13,7 @@ import concord.core.request.BackupRequest;
 import concord.core.request.Context;
 import concord.core.request.Futures;
 import concord.core.request.Handler;
+import concord.core.request.HoldRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.Request;
 import concord.core.store.Calls;
@@ -53,6 +54,9 @@ record CurrentRights(Authorizer authorizer, Calls calls) implements Handler {
 
     @Override
     public <R> R handle(Request<R> request, Context context) {
+        if (request instanceof HoldRequest<R> hold) {
+            return handle(hold.write(), context);
+        }
         return switch (Enforcement.of(request)) {
             case READ -> read(request, context);
             case WRITE -> write(request, context);

@@ -3,6 +3,7 @@ package concord.core.guard;
 import concord.core.request.AccessRequest;
 import concord.core.request.AuditRequest;
 import concord.core.request.BackupRequest;
+import concord.core.request.HoldRequest;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
@@ -33,6 +34,7 @@ enum Enforcement {
             case KeyRequest.Compact compact -> WRITE;
             case IndexRequest.Create create -> WRITE;
             case IndexRequest.Drop drop -> WRITE;
+            case HoldRequest<?> _ -> WRITE;
             case LeaseRequest.Grant grant -> WRITE;
             case LeaseRequest.GrantChosen grantChosen -> WRITE;
             case LeaseRequest.GrantAndPut grantAndPut -> WRITE;

@@ -2,20 +2,13 @@ package concord.core.hold;
 
 import concord.core.ConcordException;
 import concord.core.Key;
-import java.util.HexFormat;
 
 /// A group of partitions, and its keys. `partitions/NAME/7` exists while partition 7 has an owner,
 /// and `partitions/NAME/member-LEASE` while a member wants a share. Each has the member's lease.
 public record Group(String name, int count) {
 
     /// Each member reads all keys of its group.
-    private static final int MOST = 4096;
-
-    /// The prefix of the keys of all groups.
-    public static final String ROOT = "partitions/";
-
-    /// The beginning of the name of a member's key.
-    public static final String MEMBER = "member-";
+    static final int MOST = 4096;
 
     /// @throws ConcordException.InvalidRequest if the name or the count is not allowed
     public Group {
@@ -32,7 +25,7 @@ public record Group(String name, int count) {
 
     /// Returns the prefix of all its keys.
     public String prefix() {
-        return ROOT + name + "/";
+        return Layout.PARTITION.queue(name);
     }
 
     /// Returns the key of a partition.
@@ -41,6 +34,6 @@ public record Group(String name, int count) {
     }
 
     Key memberKey(long lease) {
-        return Key.of(prefix() + MEMBER + HexFormat.of().toHexDigits(lease));
+        return Layout.MEMBER.key(name, lease);
     }
 }

@@ -11,15 +11,12 @@ import concord.core.hold.Share.Owner;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A copy of a [Group]'s keys at one revision. It is not thread-safe.
 public final class GroupCopy {
 
-    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
-
     private final Group group;
-    private final int prefixLength;
 
     /// The lease of each member, by the create revision of its key.
     private final SortedMap<Long, Long> members = new TreeMap<>();
@@ -29,7 +26,6 @@ public final class GroupCopy {
 
     private GroupCopy(Group group, Page page) {
         this.group = group;
-        this.prefixLength = group.prefix().length();
         this.revision = page.revision();
         page.entries().forEach(it -> set(it, true));
     }
@@ -55,13 +51,15 @@ public final class GroupCopy {
     }
 
     private void set(Entry entry, boolean exists) {
-        String name = entry.key().text().map(it -> it.substring(prefixLength)).orElse("");
+        Layout kind =
+                Layout.belongsTo(group.prefix(), entry) ? Layout.of(entry).orElse(null) : null;
         long lease = entry.lease().orElse(0);
-        if (NUMBER.matcher(name).matches()) {
+        if (kind == Layout.PARTITION) {
             var owner = new Owner(lease, entry.createRevision());
-            owners.compute(Integer.valueOf(name), (same, old) -> exists ? owner : null);
-        } else if (name.startsWith(Group.MEMBER) && lease != 0) {
-            members.compute(entry.createRevision(), (same, old) -> exists ? lease : null);
+            int number = Layout.partitionIn(entry.key()).orElseThrow();
+            owners.compute(number, (_, _) -> exists ? owner : null);
+        } else if (kind == Layout.MEMBER) {
+            members.compute(entry.createRevision(), (_, _) -> exists ? lease : null);
         }
     }
 
@@ -70,8 +68,20 @@ public final class GroupCopy {
         return members.containsValue(lease);
     }
 
-    /// Plans for the member with this lease.
+    /// Whether any member wants a share.
+    public boolean hasMembers() {
+        return !members.isEmpty();
+    }
+
+    /// Plans for the member with this lease. One without its key gives up everything.
     public Share shareOf(long lease) {
         return Share.of(lease, List.copyOf(members.values()), owners, group.count());
+    }
+
+    /// Plans for the member with this lease, as if it had just joined if it lacks its key.
+    public Share shareOnceJoined(long lease) {
+        List<Long> all =
+                Stream.concat(members.values().stream(), Stream.of(lease)).distinct().toList();
+        return Share.of(lease, all, owners, group.count());
     }
 }

@@ -1,11 +1,8 @@
 package concord.core.hold;
 
-import static java.util.Comparator.comparingLong;
-
 import concord.core.Entry;
 import concord.core.Range;
 import concord.core.Store;
-import concord.core.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,16 +17,12 @@ public record Holder(String name, long token, int waiters) {
     /// Reads the queue under a prefix, and returns empty if it has no key.
     public static Optional<Holder> of(Store store, String prefix) {
         try (Stream<Entry> entries = store.stream(Range.prefix(prefix))) {
-            List<Entry> queue = entries.filter(it -> Places.belongsTo(prefix, it)).toList();
-            return queue.stream()
-                    .min(comparingLong(Entry::createRevision))
-                    .map(it -> new Holder(name(it.value()), it.createRevision(), queue.size() - 1));
+            List<Entry> queue = entries.filter(it -> Layout.belongsTo(prefix, it)).toList();
+            return Layout.first(queue)
+                    .map(it -> {
+                        String name = Layout.LOCK.holderIn(it.value());
+                        return new Holder(name, it.createRevision(), queue.size() - 1);
+                    });
         }
-    }
-
-    /// Returns a holder's name from the value of its key. Concord writes a JSON string, and an etcd
-    /// client in the same queue writes raw text.
-    public static String name(Value said) {
-        return said.isJson() ? said.json().asText("") : said.rawText().orElse("");
     }
 }

@@ -5,14 +5,16 @@ import concord.core.Operation;
 import concord.core.Result;
 import concord.core.Store;
 import concord.core.Touch;
-import concord.core.Txn;
+import concord.core.facade.StoreFacade;
+import concord.core.request.HoldRequest;
+import concord.core.request.KeyRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/// What one write has found of several [Hold]s.
+/// What one write has found of several [Hold]s. Its store is that of a member in this process.
 ///
 /// @param held those that lasted until the write
 /// @param lost those that had expired, or whose keys had been deleted
@@ -20,33 +22,25 @@ public record Holds(List<Hold> held, List<Hold> lost) {
 
     /// Starts the TTL of each hold again.
     public static Holds renew(Store store, List<Hold> holds) {
-        return whileHeld(store, holds, it -> Touch.of(it.key(), it.ttl()));
-    }
-
-    /// Whether a bulk does no more than [#renew] does.
-    public static boolean isRenewal(List<? extends Operation> bulk) {
-        for (Operation each : bulk) {
-            if (!(each instanceof Txn txn
-                    && txn.failure().isEmpty()
-                    && txn.success().size() == 1
-                    && txn.success().getFirst() instanceof Touch touch
-                    && Hold.isNamedAfter(touch.key(), touch.ttl()))) {
-                return false;
-            }
-        }
-        return !bulk.isEmpty();
+        return whileHeld(store, holds, it -> Touch.of(it.key(), it.ttl()), HoldRequest.Renew::new);
     }
 
     /// Ends each hold, which wakes the next waiter.
     public static Holds release(Store store, List<Hold> holds) {
-        return whileHeld(store, holds, it -> Delete.of(it.key()));
+        return whileHeld(store, holds, it -> Delete.of(it.key()), HoldRequest.Release::new);
     }
 
-    private static Holds whileHeld(Store store, List<Hold> holds, Function<Hold, Operation> write) {
+    private static Holds whileHeld(
+            Store store,
+            List<Hold> holds,
+            Function<Hold, Operation> write,
+            Function<KeyRequest.ExecuteAll, HoldRequest<List<Result>>> request) {
         var found = new Holds(new ArrayList<>(), new ArrayList<>());
         if (!holds.isEmpty()) {
+            List<Operation> writes =
+                    holds.stream().<Operation>map(it -> it.fence().then(write.apply(it))).toList();
             List<Result> results =
-                    store.bulk(holds.stream().map(it -> it.fence().then(write.apply(it))).toList());
+                    ((StoreFacade) store).ask(request.apply(new KeyRequest.ExecuteAll(writes)));
             for (int i = 0; i < holds.size(); i++) {
                 (Fence.hasPassed(results.get(i)) ? found.held : found.lost).add(holds.get(i));
             }

@@ -8,8 +8,10 @@ import concord.core.Put;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
-import concord.core.Watcher;
+import concord.core.facade.StoreFacade;
 import concord.core.hold.WaitingRoom.Grant;
+import concord.core.request.HoldRequest;
+import concord.core.request.KeyRequest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,13 +27,14 @@ final class Waiter implements AutoCloseable {
     private final WaitingRoom room;
     private final Store store;
 
-    /// The member has applied each of its own writes, so reads need no barrier; see [Places].
+    /// The member has applied each of its own writes, so reads need no barrier; see [QueueCopy].
     private final Store reads;
 
     private final String queue;
     private final Caller caller;
     private final Runnable checkCaller;
     private final Key key;
+    private final QueueMirror mirror;
     private final long beganNanos;
 
     /// The time at which the last write of the key began.
@@ -49,28 +52,29 @@ final class Waiter implements AutoCloseable {
         this.queue = queue;
         this.caller = caller;
         this.checkCaller = checkCaller;
-        this.key = Hold.key(queue, caller.id(), caller.ttl());
+        this.key = Layout.keyOfCaller(queue, caller.id(), caller.ttl());
+        this.mirror = new QueueMirror(queue, room.unleasedKeys, room.nanoTime);
         this.beganNanos = room.nanoTime.getAsLong();
     }
 
     Grant acquire(Duration wait) {
         joinOrRenew();
         while (true) {
-            Places places = Places.read(reads, queue, room.unleasedKeys);
-            Optional<Position> own = places.positionOf(key);
+            QueueCopy copy = mirror.restart(reads);
+            Optional<Place> own = copy.placeOf(key);
             boolean isOver = elapsed().compareTo(wait) >= 0;
             if (own.isEmpty()) {
                 if (isOver) {
                     throw busy(wait);
                 }
                 joinOrRenew();
-            } else if (places.turnOf(own.get()) == Places.Turn.GRANTED) {
+            } else if (copy.turnOf(own.get()) == QueueCopy.Turn.GRANTED) {
                 return new Grant(
                         new Hold(key, caller.ttl(), own.get().revision()),
                         Validity.of(renewed.plus(caller.ttl())));
             } else if (!isOver && takeSeat()) {
-                awaitPredecessor(places, own.get(), wait);
-            } else if (leave(places, own.get())) {
+                awaitPredecessor(own.get(), wait);
+            } else if (leave(copy, own.get())) {
                 throw isOver ? busy(wait) : full();
             }
         }
@@ -83,7 +87,9 @@ final class Waiter implements AutoCloseable {
     /// A key that exists keeps its create revision, and so its place.
     private void joinOrRenew() {
         Duration asked = elapsed();
-        written = store.put(Put.of(key, Value.of(caller.name())).ttl(caller.ttl())).revision();
+        Put put = Put.of(key, Value.of(caller.name())).ttl(caller.ttl());
+        var request = new HoldRequest.Acquire(new KeyRequest.Write<>(put));
+        written = ((StoreFacade) store).ask(request).revision();
         renewed = asked;
     }
 
@@ -93,35 +99,32 @@ final class Waiter implements AutoCloseable {
     }
 
     /// Returns when the predecessor is gone, the wait is over, or the key has been renewed.
-    private void awaitPredecessor(Places places, Position own, Duration wait) {
+    private void awaitPredecessor(Place own, Duration wait) {
         Duration due = renewed.plus(caller.ttl().dividedBy(3));
         Duration end = due.compareTo(wait) < 0 ? due : wait;
-        try (Watcher removal = reads.watch(places.removalOf(places.predecessorOf(own)))) {
-            while (elapsed().compareTo(end) < 0) {
-                long nanos = Math.clamp(end.minus(elapsed()).toNanos(), 0, SLICE_NANOS);
-                if (removal.poll(Duration.ofNanos(nanos)).isPresent()) {
-                    return;
-                }
-                if (elapsed().compareTo(wait) < 0) {
-                    leaveUnlessAwaited(own);
-                }
+        while (elapsed().compareTo(end) < 0) {
+            long nanos = Math.clamp(end.minus(elapsed()).toNanos(), 0, SLICE_NANOS);
+            mirror.advance(reads, own, /* isAlone= */ true, Duration.ofNanos(nanos));
+            if (mirror.turnOf(own) != QueueCopy.Turn.BLOCKED) {
+                return;
             }
-        } catch (ConcordException.Compacted e) {
-            return;
+            if (elapsed().compareTo(wait) < 0) {
+                leaveUnlessAwaited(own);
+            }
         }
         if (end.equals(due)) {
             joinOrRenew();
         }
     }
 
-    private void leaveUnlessAwaited(Position own) {
+    private void leaveUnlessAwaited(Place own) {
         try {
             checkCaller.run();
         } catch (RuntimeException e) {
             // The predecessor may be leaving too. A later write is that of another attempt.
             while (reads.get(key).filter(it -> it.modRevision() == written).isPresent()) {
-                Places places = Places.read(reads, queue, room.unleasedKeys);
-                if (places.turnOf(own) != Places.Turn.BLOCKED || leave(places, own)) {
+                QueueCopy copy = mirror.list(reads);
+                if (copy.turnOf(own) != QueueCopy.Turn.BLOCKED || leave(copy, own)) {
                     break;
                 }
             }
@@ -131,9 +134,9 @@ final class Waiter implements AutoCloseable {
 
     /// Gives the place up, but only while its predecessor is there. Without one, another attempt
     /// may have told the caller that it holds.
-    private boolean leave(Places places, Position own) {
-        Key ahead = places.predecessorOf(own);
-        long arrival = places.positionOf(ahead).orElseThrow().revision();
+    private boolean leave(QueueCopy copy, Place own) {
+        Key ahead = copy.predecessorOf(own);
+        long arrival = copy.placeOf(ahead).orElseThrow().revision();
         Txn blocked = Fence.of(key, own.revision()).and(ahead, Fence.createdAt(arrival));
         return store.txn(blocked.then(Delete.of(key))).succeeded();
     }
@@ -153,6 +156,7 @@ final class Waiter implements AutoCloseable {
 
     @Override
     public void close() {
+        mirror.close();
         if (isSeated) {
             room.seats.release();
         }

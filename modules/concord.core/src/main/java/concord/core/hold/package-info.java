@@ -1,3 +1,4 @@
-/// The rules of who holds a lock or owns a partition. The recipes follow them for their own
-/// process, and the servers for their callers.
+/// The kernel of all coordination, which the recipes use for their own process and the servers for
+/// their callers. [concord.core.hold.Layout] says who holds, a [concord.core.hold.Mirror] follows
+/// keys, and a [concord.core.hold.Supervisor] runs work under a hold.
 package concord.core.hold;

@@ -83,7 +83,7 @@ public final class LogQueue {
         for (Runnable line = next(); line != null; line = next()) {
             try {
                 line.run();
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 // A log that fails cannot be told so, and later lines may still get through.
             }
         }

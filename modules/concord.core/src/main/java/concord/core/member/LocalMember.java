@@ -145,7 +145,7 @@ public final class LocalMember implements OpenMember {
             if (settings.get(ClusterSettings.AUTOPILOT) && directory.isPresent()) {
                 new FirstHistory(calls, machine, settings).begin(log);
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             boolean wasInterrupted = Thread.interrupted(); // the member must still leave
             closeStore();
             if (wasInterrupted) {

@@ -106,7 +106,7 @@ public final class LocalMemberFactory implements MemberFactory {
             Duration taken = Duration.ofNanos(System.nanoTime() - start);
             observers.on(new Event.Opened(settings.get(Settings.NODE_ID), taken));
             return concord;
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             observers.closeAllBut(given.size());
             throw e;
         }
@@ -115,7 +115,7 @@ public final class LocalMemberFactory implements MemberFactory {
     private static <T> T closingOnFailure(List<Observer> observers, Supplier<T> opening) {
         try {
             return opening.get();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             observers.reversed().forEach(Observer::close);
             throw e;
         }

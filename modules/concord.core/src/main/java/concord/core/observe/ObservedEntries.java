@@ -32,7 +32,7 @@ final class ObservedEntries extends Spliterators.AbstractSpliterator<Entry> {
         boolean more;
         try {
             more = entries.tryAdvance(action);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             if (ended.compareAndSet(false, true)) {
                 operation.failed(Operations.code(e));
             }

@@ -1,5 +1,7 @@
 package concord.core.observe;
 
+import static java.lang.System.Logger.Level.WARNING;
+
 import concord.core.CountedPage;
 import concord.core.Deleted;
 import concord.core.DeletedRange;
@@ -13,6 +15,7 @@ import concord.core.Restored;
 import concord.core.Result;
 import concord.core.TxnResult;
 import concord.core.auth.IssuedToken;
+import concord.core.log.QueuedLogger;
 import concord.core.request.Auditor.Witness;
 import concord.core.request.Changed;
 import concord.core.request.Context;
@@ -186,12 +189,21 @@ final class ObservedOperation {
     private void end(
             Optional<ErrorCode> failure, long revision, Optional<String> made, OptionalLong keys) {
         var end = new OperationEnd(failure, revision, made, keys, System.nanoTime() - start, trace);
-        first.ended(end);
+        tell(first, end);
         for (Observation observation : more) {
-            observation.ended(end);
+            tell(observation, end);
         }
         if (witness != null && failure.isEmpty()) {
             witness.awaitRecord();
+        }
+    }
+
+    /// The operation has had its effect, so an observer's failure must not keep it from its caller.
+    private static void tell(Observation observation, OperationEnd end) {
+        try {
+            observation.ended(end);
+        } catch (Throwable e) {
+            QueuedLogger.named("concord").log(WARNING, "An observer has failed.", e);
         }
     }
 }

@@ -57,7 +57,7 @@ public final class Observers implements Observer {
                     .forEach(provider -> all.add(provider.open(settings)));
             all.add(new LogObserver(isDurable && isOperated(settings) ? Level.INFO : Level.DEBUG));
             return new Observers(all);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             all.stream().skip(given.size()).forEach(Observer::close);
             throw e;
         }
@@ -96,7 +96,7 @@ public final class Observers implements Observer {
 
     @Override
     public void on(Event event) {
-        all.forEach(observer -> observer.on(event));
+        tellSafely(observer -> observer.on(event));
         if (event instanceof Event.Failed failed) {
             failure.complete(failed.reason());
         }
@@ -107,12 +107,13 @@ public final class Observers implements Observer {
         tellSafely(observer -> observer.logSynced(nanos));
     }
 
-    /// The log would take an observer's failure for that of the disk, and a close would end early.
+    /// An observer's failure would end the member's thread that calls it, or pass for that of the
+    /// disk.
     private void tellSafely(Consumer<Observer> signal) {
         for (Observer observer : all) {
             try {
                 signal.accept(observer);
-            } catch (RuntimeException e) {
+            } catch (Throwable e) {
                 QueuedLogger.named("concord").log(Level.WARNING, "An observer has failed.", e);
             }
         }
@@ -120,7 +121,7 @@ public final class Observers implements Observer {
 
     @Override
     public void tlsLoaded(Certificates certificates) {
-        all.forEach(observer -> observer.tlsLoaded(certificates));
+        tellSafely(observer -> observer.tlsLoaded(certificates));
     }
 
     @Override

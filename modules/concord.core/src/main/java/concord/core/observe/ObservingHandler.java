@@ -60,7 +60,7 @@ public record ObservingHandler(
                     wanting == 0
                             ? pass(request, context)
                             : observed(wanting, call(kind, level, request), request, context);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             failed(wanting, kind, level, request, e);
             throw e;
         }
@@ -114,7 +114,7 @@ public record ObservingHandler(
         try {
             Stream<Entry> entries = operation.trace().during(() -> next.handle(streamed, context));
             return (R) ObservedEntries.of(entries, operation);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             operation.failed(Operations.code(e));
             throw e;
         }
@@ -128,7 +128,7 @@ public record ObservingHandler(
         Optional<Entry> found;
         try {
             found = wanting == 0 ? next.read(key, context) : observed(wanting, key, context);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             failed(wanting, OperationKind.KV_GET, level, new KeyRequest.Read(key), e);
             throw e;
         }
@@ -164,7 +164,7 @@ public record ObservingHandler(
                                     context,
                                     callbacks,
                                     it -> next.begin(request, it));
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             failed(wanting, kind, level, request, e);
             throw e;
         }

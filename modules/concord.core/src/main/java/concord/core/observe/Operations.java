@@ -4,6 +4,7 @@ import concord.core.BackupDownload;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.ErrorCode;
+import concord.core.WriteOutcome;
 import concord.core.auth.Token;
 import concord.core.request.Auditor;
 import concord.core.request.Context;
@@ -132,7 +133,7 @@ public final class Operations {
         T answer;
         try {
             answer = seen.during(context, operation);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             seen.failed(code(e));
             throw e;
         }
@@ -164,7 +165,7 @@ public final class Operations {
         CompletableFuture<T> answer;
         try {
             answer = seen.during(context.until(told::isDone), operation);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             seen.failed(code(e));
             throw e;
         }
@@ -229,7 +230,7 @@ public final class Operations {
                             observers[i] instanceof Auditor auditor
                                     ? auditor.begin(call, token.map(Token::name))
                                     : observers[i].begin(call));
-                } catch (RuntimeException | Error e) {
+                } catch (Throwable e) {
                     refusal = refusal == null ? e : refusal;
                 }
             }
@@ -241,7 +242,10 @@ public final class Operations {
         if (e instanceof Error error) {
             throw error;
         }
-        return (RuntimeException) e;
+        return e instanceof RuntimeException unchecked
+                ? unchecked
+                : new ConcordException.Internal("an observer of operations has failed", e)
+                        .withOutcome(WriteOutcome.NOT_APPLIED);
     }
 
     /// Reports an operation that was refused before it started. Vetoes are ignored.

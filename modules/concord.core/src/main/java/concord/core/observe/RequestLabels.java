@@ -7,10 +7,10 @@ import concord.core.Operation;
 import concord.core.Range;
 import concord.core.Txn;
 import concord.core.auth.Secrets;
-import concord.core.hold.Holds;
 import concord.core.request.AccessRequest;
 import concord.core.request.AuditRequest;
 import concord.core.request.BackupRequest;
+import concord.core.request.HoldRequest;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
@@ -32,10 +32,7 @@ final class RequestLabels {
             case KeyRequest.Write<?> it -> OperationKind.of(it.mutation());
             case KeyRequest.Read it -> OperationKind.KV_GET;
             case KeyRequest.Execute it -> written(it.txn());
-            case KeyRequest.ExecuteAll it ->
-                    Holds.isRenewal(it.operations())
-                            ? OperationKind.LEASE_KEEP_ALIVE
-                            : OperationKind.KV_BULK;
+            case KeyRequest.ExecuteAll it -> OperationKind.KV_BULK;
             case KeyRequest.ReadAt it -> OperationKind.KV_GET;
             case KeyRequest.ReadAll it -> OperationKind.KV_GET_ALL;
             case KeyRequest.ListRange it -> OperationKind.KV_LIST;
@@ -61,6 +58,9 @@ final class RequestLabels {
             case LeaseRequest.Get it -> OperationKind.LEASE_GET;
             case LeaseRequest.Keys it -> OperationKind.LEASE_KEYS;
             case LeaseRequest.ListAll it -> OperationKind.LEASE_LIST;
+            case HoldRequest.Acquire _ -> OperationKind.KV_PUT;
+            case HoldRequest.Renew _ -> OperationKind.LEASE_KEEP_ALIVE;
+            case HoldRequest.Release _ -> OperationKind.KV_BULK;
             case AccessRequest.CreateToken it -> OperationKind.TOKEN_CREATE;
             case AccessRequest.GetToken it -> OperationKind.TOKEN_GET;
             case AccessRequest.ListTokens it -> OperationKind.TOKEN_LIST;
@@ -147,6 +147,7 @@ final class RequestLabels {
             case LeaseRequest.Get it -> lease(it.id());
             case LeaseRequest.Keys it -> lease(it.id());
             case LeaseRequest.ListAll it -> Subject.NONE;
+            case HoldRequest<?> it -> subject(it.write());
             case AccessRequest.CreateToken it -> Subject.named(it.name());
             case AccessRequest.GetToken it -> Subject.named(Secrets.id(it.id()));
             case AccessRequest.ListTokens it -> Subject.NONE;

@@ -14,11 +14,11 @@ import concord.core.Value;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.Written;
-import concord.core.hold.Places;
+import concord.core.hold.Layout;
+import concord.core.hold.Mirror;
 import concord.core.value.StoredValue;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /// A distributed barrier that blocks processes until a given number of them have arrived. It is
 /// single-use: once it has opened, later arrivals pass immediately. Use a new name for each round.
@@ -69,7 +69,7 @@ public final class Barrier {
     /// @throws ConcordException as [Lock#acquire] does
     public boolean await(Duration timeout) {
         Deadline time = Deadline.of(store.background(), timeout);
-        Opening opening = null;
+        Parties others = null;
         // Every attempt puts the same key. The lease of an earlier attempt may survive an outage,
         // and a second key would count this party twice.
         Key own = null;
@@ -81,14 +81,14 @@ public final class Barrier {
                 Written arrival =
                         time.lenient(store)
                                 .put(own.toString(), StoredValue.NULL, Lifetime.lease(lease.id()));
-                opening = opening != null ? opening : new Opening(arrival.revision());
-                if (awaitOpen(own, opening, time)) {
+                others = others != null ? others : new Parties(arrival.revision());
+                if (awaitOpen(own, others, time)) {
                     return true;
                 }
             } catch (ConcordException.NotFound e) {
                 time.pause(); // this process was paused for longer than the TTL
             } catch (ConcordException e) {
-                if (opening == null) {
+                if (others == null) {
                     throw Deadline.failed(
                             "this party has not arrived at the barrier '" + name + "'", e);
                 }
@@ -105,24 +105,17 @@ public final class Barrier {
     /// Waits until the barrier is open.
     ///
     /// @return false on timeout, or if this party has lost its key
-    private boolean awaitOpen(Key own, Opening opening, Deadline time) {
-        while (true) {
-            Store view = time.lenient(store);
-            Page page = view.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
-            List<Key> keys =
-                    page.entries().stream()
-                            .filter(entry -> Places.belongsTo(prefix, entry))
-                            .map(Entry::key)
-                            .toList();
-            if (tryOpen(view, keys)) {
-                return true;
-            }
-            if (time.isOver() || !keys.contains(own)) {
-                return false;
-            }
-            if (opening.await(page.revision(), time)) {
-                return true;
-            }
+    private boolean awaitOpen(Key own, Parties others, Deadline time) {
+        try {
+            do {
+                others.step(time.lenient(store), Duration.ofNanos(time.leftNanos()));
+                if (others.hasBeenOpen || tryOpen(time.lenient(store), others.keys)) {
+                    return true;
+                }
+            } while (others.keys.contains(own) && !(time.isOver() && others.hasCopy()));
+            return false;
+        } finally {
+            others.discard();
         }
     }
 
@@ -141,39 +134,46 @@ public final class Barrier {
         return true;
     }
 
-    /// Follows every change since a party's arrival. A list is not enough, because a faster party
-    /// can open the barrier, pass and delete the key between two lists.
+    /// Lists the keys after each change, and sees every change since a party's arrival. A list is
+    /// not enough, because a faster party can open the barrier, pass and delete the key between two
+    /// lists.
     ///
     /// Only the thread of that party uses it.
-    private final class Opening {
+    private final class Parties extends Mirror<Store> {
 
-        /// The revision up to which the key `open` has not changed.
-        private long seen;
+        List<Key> keys = List.of();
+        boolean hasBeenOpen;
+        private long listed;
 
-        Opening(long arrival) {
-            seen = arrival;
+        Parties(long arrival) {
+            super(store.background()::nanoTime);
+            startAfter(arrival);
+            discard();
         }
 
-        /// Waits for a change after a list, but no longer than until the next recheck.
-        ///
-        /// @return whether the barrier has been open
-        boolean await(long listed, Deadline time) {
-            try (Watcher watcher = time.strict(store).watch(Watch.prefix(prefix).from(seen + 1))) {
-                Optional<Changes> next;
-                do {
-                    long nanos = Math.min(time.leftNanos(), Deadline.RECHECK.toNanos());
-                    next = watcher.poll(Duration.ofNanos(nanos));
-                    if (next.stream()
-                            .flatMap(it -> it.changes().stream())
-                            .anyMatch(it -> it.key().equals(Key.of(opened)))) {
-                        return true;
-                    }
-                    seen = Math.max(seen, watcher.passed());
-                } while (next.isPresent() && seen <= listed);
-            } catch (ConcordException.Compacted e) {
-                seen = Math.max(seen, listed); // fell behind the history: list again
+        @Override
+        protected long read(Store view) {
+            Page page = view.list(Range.prefix(prefix).withoutValues().limit(Integer.MAX_VALUE));
+            keys =
+                    page.entries().stream()
+                            .filter(entry -> Layout.belongsTo(prefix, entry))
+                            .map(Entry::key)
+                            .toList();
+            listed = page.revision();
+            return passed() == NONE ? listed : passed();
+        }
+
+        @Override
+        protected Watcher watch(Store view, long from) {
+            return view.watch(Watch.prefix(prefix).from(from));
+        }
+
+        @Override
+        protected void apply(Changes next) {
+            hasBeenOpen |= next.changes().stream().anyMatch(it -> it.key().equals(Key.of(opened)));
+            if (next.revision() > listed) {
+                discard();
             }
-            return false;
         }
     }
 }

@@ -1,19 +1,22 @@
 package concord.core.recipe;
 
-import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 
-import concord.core.ConcordException;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.Txn;
+import concord.core.hold.Background;
 import concord.core.hold.Fence;
+import concord.core.hold.Loop;
+import concord.core.hold.Stopwatch;
+import concord.core.hold.Supervisor;
 import concord.core.log.QueuedLogger;
-import concord.core.recipe.Election.Leadership;
-import concord.core.value.Unquoted;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,39 +32,58 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It is thread-safe. A failure of the store is logged and the campaign is retried, so no method
 /// throws it; see [#problem]. Close it before its store.
-public final class Candidacy implements AutoCloseable {
+public final class Candidacy implements Participant {
 
     private static final System.Logger LOG = QueuedLogger.named("concord");
-    private static final Duration RETRY = Duration.ofSeconds(1);
 
+    /// Without this pause, work that always fails at once would cause one election after another.
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
+
+    /// A leader checks this often whether its store is closed.
+    private static final Duration SLICE = Duration.ofSeconds(1);
+
+    /// One leadership, which may have ended.
+    private record Term(KeptPlace place, Supervisor supervisor) {}
+
+    private final Election election;
     private final Background background;
+    private final String candidate;
     private final Duration ttl;
     private final LongConsumer onWon;
     private final Runnable onLost;
-    private final Thread thread;
+    private final Loop loop;
+    private final Setback setback;
+    private final CompletableFuture<Boolean> left = new CompletableFuture<>();
 
-    private volatile boolean closed;
+    @GuardedBy("this")
+    private final List<LeaderWork> works = new ArrayList<>();
 
-    /// The last tenure, which may have ended.
-    private volatile @Nullable Tenure current;
+    /// The last term in which the works were started.
+    @GuardedBy("this")
+    private @Nullable Term working;
 
-    private volatile @Nullable String problem;
+    private volatile @Nullable Term last;
+
+    /// Runs while `onLost` does.
+    private volatile @Nullable Stopwatch inOnLost;
 
     Candidacy(
             Election election,
-            Background background,
+            RecipeStore store,
             String candidate,
             Duration ttl,
             LongConsumer onWon,
             Runnable onLost) {
-        this.background = background;
+        this.election = election;
+        this.background = store.background();
+        this.candidate = candidate;
         this.ttl = ttl;
         this.onWon = onWon;
         this.onLost = onLost;
-        this.thread =
-                Background.thread(
-                        "concord-candidate " + candidate, () -> campaign(election, candidate));
-        thread.start();
+        this.loop = new Loop(store.view(), "campaign in '" + election.name() + "'");
+        this.setback = new Setback(background, "the leader of '" + election.name() + "'");
+        loop.start(Background.threads("concord-candidate " + candidate), this::campaign, this::end);
+        store.runtime().monitor.follow(Claim.Kind.ELECTION, this, left);
     }
 
     /// Returns whether this candidate leads, with the limits of [Lock.Held#isHeld]. Another
@@ -74,32 +96,42 @@ public final class Candidacy implements AutoCloseable {
     ///
     /// @since 0.2.0
     public OptionalLong token() {
-        Tenure tenure = current;
-        return tenure != null && tenure.isValid()
-                ? OptionalLong.of(tenure.token())
+        Term term = last;
+        return term != null && term.supervisor.isHeld()
+                ? OptionalLong.of(term.place.revision())
                 : OptionalLong.empty();
     }
 
     /// Starts a transaction that succeeds only while the leadership with this fencing token lasts,
-    /// as [Lock.Held#fence] does.
+    /// as [Lock.Held#fence] does. After [#resign] or [#close], it lasts until the work has
+    /// returned, so the work can write its last checkpoint with it.
     ///
     /// @throws IllegalStateException if this candidate has never led
     /// @since 0.8.0
     public Txn fence(long token) {
-        Tenure tenure = current;
-        if (tenure == null) {
+        Term term = last;
+        if (term == null) {
             throw new IllegalStateException("this candidate has never led, so it has no token");
         }
-        return Fence.of(tenure.key(), token);
+        return Fence.of(term.place.place().key(), token);
     }
 
-    /// Returns why this candidate is out of the election: the store refuses it, or work of its last
-    /// leadership is overdue. It rejoins by itself once the cause is gone. An outage of the store
-    /// is not reported here.
+    /// {@inheritDoc}
     ///
     /// @since 0.5.0
+    @Override
     public Optional<String> problem() {
-        return closed ? Optional.empty() : Optional.ofNullable(problem);
+        Stopwatch callback = inOnLost;
+        if (callback != null && callback.shows(ttl)) {
+            return Optional.of(
+                    "The second callback of the candidate for '%s' does not return. This instance stays out until it has."
+                            .formatted(election.name()));
+        }
+        return supervisor().flatMap(Supervisor::overdue).or(loop::refusal).or(setback::problem);
+    }
+
+    private Optional<Supervisor> supervisor() {
+        return Optional.ofNullable(last).map(Term::supervisor);
     }
 
     /// Runs work on this thread if this candidate leads, and interrupts it when that leadership
@@ -109,104 +141,136 @@ public final class Candidacy implements AutoCloseable {
     /// @return whether the work was started
     /// @since 0.2.0
     public boolean runIfLeader(LeaderWork work) {
-        Tenure tenure = current;
-        return tenure != null && tenure.run(work);
+        Term term = last;
+        return term != null && term.supervisor.run(() -> work.run(term.place.revision()));
+    }
+
+    /// Runs work on a thread of its own during this and every later leadership, and ends it as
+    /// [#runIfLeader] does. If it throws or gets no thread, the candidate resigns. If it returns,
+    /// the candidate goes on leading.
+    ///
+    /// @since 0.9.0
+    public synchronized void whileLeader(LeaderWork work) {
+        works.add(work);
+        if (working != null) {
+            start(work, working);
+        }
+    }
+
+    private synchronized void startWorks(Term term) {
+        working = term;
+        works.forEach(work -> start(work, term));
+    }
+
+    private void start(LeaderWork work, Term term) {
+        term.supervisor.start(
+                "concord-leader " + election.name(),
+                () -> work.run(term.place.revision()),
+                /* attempts= */ 1,
+                setback::log,
+                () -> {});
     }
 
     /// Ends the current leadership, if any. The candidate rejoins behind all that are waiting.
     ///
     /// @since 0.2.0
     public void resign() {
-        Tenure tenure = current;
-        if (tenure != null) {
-            tenure.end();
+        supervisor().ifPresent(Supervisor::stop);
+    }
+
+    /// While the store refuses it, the campaign has a timeout of zero. One that waits would not
+    /// return while another candidate leads, and the solved problem would stay on record.
+    private void campaign() throws InterruptedException {
+        Term before = last;
+        if (before != null && !before.supervisor.stopAndAwaitEnd(SLICE)) {
+            return;
+        }
+        if (setback.isOpen()) {
+            background.sleep(AFTER_FAILURE.toNanos());
+            setback.close();
+        }
+        if (loop.goesOn()) { // a wait above may have consumed the interrupt of leave()
+            boolean isRefused = loop.refusal().isPresent();
+            Duration timeout = isRefused ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
+            try (KeptPlace won = election.await(candidate, timeout).orElse(null)) {
+                loop.succeeded();
+                if (won != null) {
+                    lead(won);
+                }
+            }
         }
     }
 
-    private void campaign(Election election, String candidate) {
-        boolean failing = false;
-        while (!closed) {
+    private void lead(KeptPlace place) {
+        var supervisor = new Supervisor(background, place.place().key(), place::isKept, ttl);
+        var term = new Term(place, supervisor);
+        place.lease()
+                .onLostInline(() -> {
+                    supervisor.abort();
+                    LOG.log(
+                            WARNING,
+                            "The leadership of '%s' is lost: its lease was revoked, or was not renewed in time, as in an outage or a pause. This candidate campaigns again."
+                                    .formatted(election.name()));
+                });
+        // This thread resigns, unless a callback never gives it back.
+        supervisor.whenStopped(() -> place.lease().loseAfter(ttl.multipliedBy(2)));
+        last = term;
+        if (loop.goesOn() && announce(term)) {
             try {
-                if (failing) {
-                    background.sleep(RETRY.toNanos());
-                }
-                Tenure last = current;
-                if (last != null) {
-                    last.awaitIdle();
-                }
-                Optional<Leadership> won = join(election, candidate);
-                failing = false;
-                try (Leadership leadership = won.orElse(null)) {
-                    if (leadership != null && leadership.isHeld() && !closed) {
-                        lead(leadership, election.name());
-                    }
-                }
-            } catch (InterruptedException e) {
-                // interrupted by close()
-            } catch (RuntimeException | Error e) {
-                LOG.log(
-                        failing || closed ? DEBUG : WARNING,
-                        "The campaign of " + candidate + " failed. It is retried until closed.",
-                        Unquoted.ifConverting(e));
-                failing = true;
+                while (loop.goesOn() && !supervisor.awaitStop(SLICE)) {}
+            } finally {
+                stepDown(term);
             }
         }
+        supervisor.stop();
     }
 
-    /// Campaigns once, and records or clears the [#problem].
-    ///
-    /// While a problem is recorded, the campaign has a timeout of zero. A campaign that waits would
-    /// not return while another candidate leads, and the solved problem would stay on record.
-    private Optional<Leadership> join(Election election, String candidate) {
-        Duration timeout = problem == null ? ChronoUnit.FOREVER.getDuration() : Duration.ZERO;
-        try {
-            Optional<Leadership> won = election.campaign(candidate, timeout);
-            problem = null;
-            return won;
-        } catch (RuntimeException e) {
-            // A transient failure is not recorded. A recorded problem shortens the next campaign,
-            // which a slow store could then never answer in time.
-            problem =
-                    e instanceof ConcordException failure && failure.isTransient()
-                            ? null
-                            : "The campaign failed, and is retried: " + e.getMessage();
-            throw e;
-        }
-    }
-
-    private void lead(Leadership leadership, String name) throws InterruptedException {
-        Tenure tenure = new Tenure(leadership);
-        leadership.onLost(() -> {
-            tenure.end();
-            LOG.log(
-                    WARNING,
-                    "The leadership of '"
-                            + name
-                            + "' is lost: its lease was revoked, or was not renewed in time, as in"
-                            + " an outage or a pause. This candidate campaigns again.");
+    /// @return whether `onWon` was called
+    private boolean announce(Term term) {
+        return term.supervisor.run(() -> {
+            try {
+                startWorks(term);
+                onWon.accept(term.place.revision());
+            } catch (Throwable e) {
+                term.supervisor.fail(e);
+                setback.log(e);
+            }
         });
-        current = tenure;
+    }
+
+    /// `onLost` may be what stops the application's work, so after a loss it does not wait long.
+    private void stepDown(Term term) {
+        Supervisor supervisor = term.supervisor;
+        supervisor.failure().ifPresent(setback::open);
+        while (!supervisor.stopAndAwaitEnd(ttl.dividedBy(10))
+                && term.place.isKept()
+                && supervisor.overdue().isEmpty()) {}
+        Thread.interrupted(); // a pending interrupt would fail the requests of onLost
+        inOnLost = Stopwatch.start(background);
         try {
-            onWon.accept(leadership.token());
-            if (!closed) { // the callback may have consumed the interrupt
-                tenure.awaitEnd();
-            }
-        } finally {
-            tenure.end();
-            List<String> late = tenure.awaitWorkers(Deadline.of(background, ttl));
-            if (!late.isEmpty()) {
-                String overdue =
-                        "The leadership has ended, but the work on "
-                                + late
-                                + " ignores its interrupt and may overlap with the next leader's."
-                                + " This candidate stays out of the election until the work has"
-                                + " returned. Make it stop when interrupted.";
-                problem = overdue;
-                LOG.log(WARNING, overdue);
-            }
-            Thread.interrupted(); // a pending interrupt would fail the requests of onLost
             onLost.run();
+        } catch (Throwable e) {
+            setback.open(e);
+            setback.log(e);
+        } finally {
+            inOnLost = null;
         }
+    }
+
+    private void end() {
+        Runnable done = () -> left.complete(true);
+        supervisor().ifPresentOrElse(it -> it.whenEnded(done), done);
+    }
+
+    @Override
+    public void leave() {
+        loop.close();
+        resign();
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return left.isDone();
     }
 
     /// Leaves the election, interrupting a running callback. A leader stops its work, runs `onLost`
@@ -214,24 +278,16 @@ public final class Candidacy implements AutoCloseable {
     /// twice the TTL, it resigns without waiting for the callback.
     @Override
     public void close() {
-        closed = true;
-        if (thread.equals(Thread.currentThread())) {
-            return;
+        if (!loop.isCaller()) {
+            supervisor().ifPresent(Supervisor::dismissCaller);
         }
-        Optional.ofNullable(current).ifPresent(Tenure::dismissCaller);
-        thread.interrupt();
-        resign();
-        try {
-            if (!thread.join(ttl.multipliedBy(2))) {
-                LOG.log(
-                        WARNING,
-                        "A callback on "
-                                + thread.getName()
-                                + " does not return. The candidate leaves without it.");
-                Optional.ofNullable(current).ifPresent(Tenure::abandon);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        leave();
+        if (loop.outlasts(ttl.multipliedBy(2))) {
+            LOG.log(
+                    WARNING,
+                    "A callback of the candidate for '%s' does not return. The candidate leaves without it."
+                            .formatted(election.name()));
+            Optional.ofNullable(last).ifPresent(it -> it.place.close());
         }
     }
 }

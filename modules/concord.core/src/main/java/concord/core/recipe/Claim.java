@@ -5,7 +5,8 @@ import concord.core.Condition;
 import concord.core.Delete;
 import concord.core.Entry;
 import concord.core.Store;
-import concord.core.hold.Places;
+import concord.core.hold.Layout;
+import concord.core.hold.PlaceReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -16,8 +17,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// One holder or waiter of a lock or an election. Every key in a queue is one, even if no recipe
-/// has written it, because the waiters behind it count it.
+/// One holder or waiter of a lock, an election or a partition. Every key in a queue is one, even if
+/// no recipe has written it, because the waiters behind it count it.
 ///
 /// @param kind the recipe
 /// @param name the name of the lock or election
@@ -36,34 +37,37 @@ public record Claim(
     /// The recipes that have holders.
     public enum Kind {
         /// An [Election].
-        ELECTION("elections/"),
+        ELECTION(Layout.ELECTION),
         /// A [Lock].
-        LOCK("locks/"),
+        LOCK(Layout.LOCK),
         /// The shared side of a [ReadWriteLock].
-        READ_LOCK("rwlocks/"),
+        READ_LOCK(Layout.READ_LOCK),
         /// The exclusive side of a [ReadWriteLock].
-        WRITE_LOCK(READ_LOCK.prefix),
+        WRITE_LOCK(Layout.WRITE_LOCK),
         /// A [Semaphore].
-        SEMAPHORE("semaphores/"),
+        SEMAPHORE(Layout.SEMAPHORE),
         /// A lock of the provider for ShedLock, which has no waiters.
-        SHEDLOCK("shedlock/");
+        SHEDLOCK(Layout.SHEDLOCK),
+        /// One of the [Partitions] of a group, which has no waiters. Its name is like `relay/7`.
+        ///
+        /// @since 0.9.0
+        PARTITION(Layout.PARTITION);
 
-        private final String prefix;
+        private final Layout layout;
 
-        Kind(String prefix) {
-            this.prefix = prefix;
+        Kind(Layout layout) {
+            this.layout = layout;
         }
 
         /// Returns the prefix of all keys of this recipe, such as `locks/`.
         ///
         /// @since 0.5.0
         public String prefix() {
-            return prefix;
+            return layout.root();
         }
 
-        /// Returns the prefix of the keys in the queue with this name.
-        String queue(String name) {
-            return prefix + name + "/";
+        Layout layout() {
+            return layout;
         }
 
         /// Returns the name in lower case, such as `read-lock`.
@@ -106,11 +110,29 @@ public record Claim(
     ///   only a part or nothing
     /// @since 0.5.0
     public static List<Claim> list(Store store, String prefix, Consumer<String> unreadable) {
-        return new ClaimReader(store).list(prefix, unreadable);
+        var reader = new PlaceReader(store, Long.MAX_VALUE);
+        PlaceReader.Listed listed = reader.list(prefix);
+        listed.unreadable().forEach(unreadable);
+        if (listed.refusal().isPresent()) {
+            String names = prefix.isEmpty() ? "" : " whose name begins with '" + prefix + "'";
+            throw new ConcordException.Forbidden(
+                    "cannot read any lock or election" + names + ": " + listed.refusal().get());
+        }
+        return listed.places().stream()
+                .filter(it -> it.layout() != Layout.MEMBER)
+                .map(it ->
+                        new Claim(
+                                Kind.valueOf(it.layout().name()),
+                                it.name(),
+                                it.holder(),
+                                it.ahead(),
+                                reader.since(it),
+                                it.entry()))
+                .toList();
     }
 
     /// Returns the fencing token. It tells this claim from all others, except among keys that one
-    /// write has created together, as an import does.
+    /// write has created together, as an import does, or an instance that takes partitions.
     public long token() {
         return entry.createRevision();
     }
@@ -120,7 +142,7 @@ public record Claim(
     ///
     /// @since 0.5.0
     public boolean neverExpires() {
-        return Places.neverExpires(entry);
+        return Layout.neverExpires(entry);
     }
 
     /// Breaks the lock, or makes the leader step down. A waiter joins again at the end. The holder
@@ -128,6 +150,11 @@ public record Claim(
     ///
     /// @return false if the claim had ended already
     public boolean revoke(Store store) {
-        return store.delete(Delete.of(entry.key()).when(Condition.value(entry.value()))).existed();
+        // Each ownership of a partition has the same value, and a renewal may write other keys.
+        Condition isSame =
+                kind == Kind.PARTITION
+                        ? Condition.modRevision(entry.modRevision())
+                        : Condition.value(entry.value());
+        return store.delete(Delete.of(entry.key()).when(isSame)).existed();
     }
 }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import concord.core.ConcordException;
 import concord.core.Store;
+import concord.core.hold.Background;
 import java.time.Duration;
 
 /// The time at which a waiter gives up.
@@ -22,9 +23,6 @@ record Deadline(Background clocks, long atNanos) {
     /// The grace period: the shortest timeout of a request that may take a free lock. Without it, a
     /// caller with a timeout of zero could never acquire.
     private static final long GRACE_NANOS = MILLISECONDS.toNanos(1500);
-
-    /// A watch can be silent, so a waiter also reads what it waits for at this interval.
-    static final Duration RECHECK = Duration.ofSeconds(3);
 
     /// How long a waiter tries to revoke its lease. After that, a background task takes over.
     static final Duration LEAVE = Duration.ofSeconds(1);
@@ -69,7 +67,7 @@ record Deadline(Background clocks, long atNanos) {
 
     /// Pauses after a transient failure, and throws any other failure.
     ///
-    /// A foreign store cannot tell whether it is closed, so a waiter might retry it forever. Its
+    /// A test double cannot tell whether it is closed, so a waiter might retry it forever. Its
     /// transient failures are therefore thrown too, unless the deadline has passed and the caller
     /// gives up anyway.
     void pauseOrThrow(RecipeStore store, ConcordException failure) {

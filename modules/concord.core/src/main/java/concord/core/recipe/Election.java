@@ -1,6 +1,5 @@
 package concord.core.recipe;
 
-import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
@@ -30,7 +29,7 @@ import java.util.function.LongConsumer;
 public final class Election {
 
     private final RecipeStore store;
-    private final QueueEntry.Queue queue;
+    private final KeptPlace.Queue queue;
     private final Duration ttl;
 
     /// Creates a handle to the named election.
@@ -40,7 +39,7 @@ public final class Election {
     public Election(Store store, String name, Duration ttl) {
         LockRefusal.check(store);
         this.store = RecipeRuntime.of(store);
-        this.queue = QueueEntry.Queue.of(Claim.Kind.ELECTION, name, 1);
+        this.queue = new KeptPlace.Queue(Claim.Kind.ELECTION, name, 1);
         this.ttl = ttl;
     }
 
@@ -56,21 +55,25 @@ public final class Election {
     ///   caller has joined the queue. It is `Unavailable` if the store is closed or the thread is
     ///   interrupted; the interrupt flag stays set.
     public Optional<Leadership> campaign(String candidate, Duration timeout) {
-        return QueueEntry.acquire(store, queue, Value.of(candidate), ttl, timeout)
-                .map(Leadership::new);
+        return await(candidate, timeout).map(Leadership::new);
+    }
+
+    Optional<KeptPlace> await(String candidate, Duration timeout) {
+        return KeptPlace.acquire(store, queue, Value.of(candidate), ttl, timeout);
     }
 
     /// Campaigns in the background until the result is closed, rejoining after every loss or
     /// outage.
     ///
     /// The callbacks alternate on one thread, so they should only start and stop the leader's work.
-    /// If one throws, the exception is logged and the candidate resigns and rejoins.
+    /// If one throws, the exception is logged and the candidate resigns and rejoins. `onWon` is
+    /// interrupted if it still runs when the leadership ends.
     ///
     /// @param candidate the identity that [#leader()] reports
     /// @param onWon receives the fencing token when this candidate becomes leader
     /// @param onLost runs when that leadership ends for any reason, including closing
     public Candidacy nominate(String candidate, LongConsumer onWon, Runnable onLost) {
-        return new Candidacy(this, store.background(), candidate, ttl, onWon, onLost);
+        return new Candidacy(this, store, candidate, ttl, onWon, onLost);
     }
 
     /// Returns the identity of the current leader, if any. It can change right after the call, so
@@ -82,9 +85,9 @@ public final class Election {
     /// A held leadership, which is kept alive until closed.
     public static final class Leadership implements AutoCloseable {
 
-        private final QueueEntry queued;
+        private final KeptPlace queued;
 
-        private Leadership(QueueEntry queued) {
+        private Leadership(KeptPlace queued) {
             this.queued = queued;
         }
 

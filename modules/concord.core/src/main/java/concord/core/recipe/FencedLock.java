@@ -60,7 +60,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
     /// weak references cannot forget a lock that a thread has yet to unlock.
     private final class Hold {
 
-        private final QueueEntry entry;
+        private final KeptPlace entry;
         private final Thread owner = Thread.currentThread();
         private final AtomicBoolean hasOpenedGate = new AtomicBoolean();
         private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -68,7 +68,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
         /// The number of `unlock` calls that the owner has yet to make. Only the owner uses it.
         private long count = 1;
 
-        Hold(QueueEntry entry) {
+        Hold(KeptPlace entry) {
             this.entry = entry;
         }
 
@@ -188,10 +188,10 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
     /// Makes one attempt, whose time includes the wait at the gate.
     private boolean acquire(Deadline deadline) throws InterruptedException {
         LockMonitor.Attempt attempt = lock.beginAttempt();
-        Optional<QueueEntry> acquired;
+        Optional<KeptPlace> acquired;
         try {
             acquired = awaitTurn(deadline);
-        } catch (InterruptedException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             attempt.endWith(e);
             throw e;
         }
@@ -204,11 +204,11 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
 
     /// Passes the gate, and then waits in the store's queue. The gate stays closed behind a thread
     /// that acquires.
-    private Optional<QueueEntry> awaitTurn(Deadline deadline) throws InterruptedException {
+    private Optional<KeptPlace> awaitTurn(Deadline deadline) throws InterruptedException {
         if (!gate.tryAcquire(deadline.leftNanos(), TimeUnit.NANOSECONDS)) {
             return Optional.empty();
         }
-        Optional<QueueEntry> acquired = Optional.empty();
+        Optional<KeptPlace> acquired = Optional.empty();
         try {
             acquired = lock.awaitTurn(deadline);
             return acquired;
@@ -226,7 +226,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
         }
     }
 
-    private void beginHold(QueueEntry entry) {
+    private void beginHold(KeptPlace entry) {
         Hold hold = new Hold(entry);
         holds.set(hold);
         entry.lease().onLostInline(hold::openGate);
@@ -246,7 +246,7 @@ public final class FencedLock implements java.util.concurrent.locks.Lock {
         }
         holds.remove();
         boolean isLost;
-        try (QueueEntry entry = hold.entry) {
+        try (KeptPlace entry = hold.entry) {
             isLost = !entry.isKept();
         } finally {
             hold.openGate(); // after the release, so that the next thread finds the lock free

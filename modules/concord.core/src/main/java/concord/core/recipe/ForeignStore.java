@@ -4,10 +4,10 @@ import concord.core.Consistency;
 import concord.core.Put;
 import concord.core.Settings;
 import concord.core.Store;
-import concord.core.auth.AccessRole;
 import concord.core.request.Context;
 import concord.core.request.Handler;
 import concord.core.request.QueueServer.Joined;
+import concord.core.spi.Arrival;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,7 +15,10 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// An application's wrapper, proxy or test double, which answers only the methods of [Store].
-record ForeignStore(Store view, ForeignStores all) implements RecipeStore {
+///
+/// @param behind the handler of the member or the client that it wraps, if there is one
+record ForeignStore(Store view, ForeignStores all, Optional<Handler> behind)
+        implements RecipeStore {
 
     @Override
     public RecipeRuntime runtime() {
@@ -34,12 +37,12 @@ record ForeignStore(Store view, ForeignStores all) implements RecipeStore {
 
     @Override
     public boolean hasEnded() {
-        return false;
+        return behind.isPresent() && behind.get().hasEnded();
     }
 
     @Override
     public boolean tellsItsEnd() {
-        return false;
+        return behind.isPresent();
     }
 
     @Override
@@ -50,11 +53,6 @@ record ForeignStore(Store view, ForeignStores all) implements RecipeStore {
     @Override
     public @Nullable Context options() {
         return null;
-    }
-
-    @Override
-    public Optional<AccessRole> callersRole() {
-        return Optional.empty();
     }
 
     /// A wrapper often returns the views of the store that it wraps, and those tell their timeout.
@@ -71,7 +69,7 @@ record ForeignStore(Store view, ForeignStores all) implements RecipeStore {
 
     /// Joins with two requests, a grant and a put.
     @Override
-    public Place join(
+    public Arrival join(
             Duration ttl,
             LongFunction<Put> ofLease,
             Deadline deadline,
@@ -80,8 +78,8 @@ record ForeignStore(Store view, ForeignStores all) implements RecipeStore {
         try {
             Put put = ofLease.apply(lease.id());
             long revision = deadline.lenient(this).put(put).revision();
-            return new Place(this, put.key(), lease, new Joined(revision));
-        } catch (RuntimeException | Error e) {
+            return new Arrival(this, put.key(), lease, new Joined(revision));
+        } catch (Throwable e) {
             giveUp.accept(lease); // a put that failed may have taken effect anyway
             throw e;
         }

@@ -2,6 +2,7 @@ package concord.core.recipe;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.Store;
+import concord.core.hold.Background;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,9 +35,6 @@ final class ForeignStores {
         }
     }
 
-    /// Shared, because an application may wrap its store anew for each request.
-    private final Background background = new BackgroundThreads();
-
     @GuardedBy("this")
     private final Map<Identity, RecipeRuntime> runtimes = new HashMap<>();
 
@@ -50,6 +48,6 @@ final class ForeignStores {
             sweepAt = Math.max(SMALLEST_SWEEP, 2 * runtimes.size());
         }
         return runtimes.computeIfAbsent(
-                new Identity(store), absent -> new RecipeRuntime(background));
+                new Identity(store), _ -> new RecipeRuntime(Background.of(store)));
     }
 }

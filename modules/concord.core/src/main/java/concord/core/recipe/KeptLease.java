@@ -1,10 +1,14 @@
 package concord.core.recipe;
 
+import static java.lang.System.Logger.Level.DEBUG;
+import static java.lang.System.Logger.Level.WARNING;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import concord.core.ConcordException;
 import concord.core.Lease;
 import concord.core.Store;
+import concord.core.hold.Background;
+import concord.core.hold.Stopwatch;
 import concord.core.hold.Validity;
 import concord.core.log.QueuedLogger;
 import java.time.Duration;
@@ -69,8 +73,8 @@ public final class KeptLease implements AutoCloseable {
     private volatile Runnable afterRenewal = () -> {};
     private volatile Future<?> renewal;
 
-    /// The next check of the clocks. It is a task of its own, so that the holder learns of the loss
-    /// in time even while a renewal waits for its answer.
+    /// The next check of the clocks. It runs on the timer's own thread, so that the holder learns
+    /// of the loss in time even while a renewal waits for its answer, or no thread can be had.
     private volatile Future<?> expiry;
 
     /// Starts to renew a lease.
@@ -85,8 +89,13 @@ public final class KeptLease implements AutoCloseable {
         this.periodNanos = ttlNanos / 3;
         this.revocation = new Revocation(store, id, ttl);
         this.kept = asked;
-        this.renewal = runtime.renewals.after(left() / 3, this::renew);
-        this.expiry = runtime.expiryChecks.after(untilCheck(), this::checkExpiry);
+        try {
+            this.renewal = runtime.renewals.after(left() / 3, this::renew);
+            this.expiry = runtime.background.after(untilCheck(), this::checkExpiry);
+        } catch (Throwable noTimer) {
+            close(Deadline.LEAVE, () -> {}); // or a late timer would renew it for nobody
+            throw noTimer;
+        }
         onEnd(() -> {
             renewal.cancel(false);
             expiry.cancel(false);
@@ -142,10 +151,10 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Registers an action, which runs on its own thread once the lease is lost, even if that has
-    /// already happened. Closing does not trigger it.
+    /// already happened. Closing does not trigger it. If the system refuses that thread, the action
+    /// runs on one that stands by.
     public void onLost(Runnable action) {
-        Thread thread = Background.thread("concord-lost " + id, action);
-        onLostInline(thread::start);
+        onLostInline(runtime.background.prepare("concord-lost " + id, action));
     }
 
     /// Registers an action, which must not block, to run on the thread that detects the loss.
@@ -169,7 +178,7 @@ public final class KeptLease implements AutoCloseable {
 
     /// Registers an action, which must not block, for when the lease is lost or closed.
     void onEnd(Runnable action) {
-        var _ = end.thenRun(action);
+        var _ = end.thenRun(() -> Background.runLogged(action));
     }
 
     /// Makes each renewal check a condition, and lose the lease if it is false.
@@ -182,6 +191,12 @@ public final class KeptLease implements AutoCloseable {
         if (end.complete(End.LOST)) {
             revocation.start(); // the store may still have the lease
         }
+    }
+
+    /// Gives the lease up as lost after some time, unless it has ended by then.
+    void loseAfter(Duration time) {
+        Future<?> timer = runtime.background.after(NANOSECONDS.convert(time), this::lose);
+        onEnd(() -> timer.cancel(false));
     }
 
     private void renew() {
@@ -216,23 +231,41 @@ public final class KeptLease implements AutoCloseable {
         } catch (ConcordException.Unauthorized | ConcordException.Forbidden e) {
             if (!hasWarned.getAndSet(true)) {
                 LOG.log(
-                        System.Logger.Level.WARNING,
+                        WARNING,
                         "Lease " + id + " cannot be renewed, and will be lost: " + e.getMessage());
             }
         } catch (ConcordException e) {
             // the store may still have the lease, and the next renewal may succeed
+        } catch (Throwable e) {
+            Background.log(
+                    hasWarned.getAndSet(true) ? DEBUG : WARNING,
+                    "A renewal of a lease has failed, and is retried.",
+                    e);
         }
         return false;
     }
 
+    /// Does not block. A lease whose next check cannot be scheduled is lost.
     private void checkExpiry() {
-        if (isHeld()) {
-            expiry = runtime.expiryChecks.after(untilCheck(), this::checkExpiry);
+        boolean isScheduled = false;
+        try {
+            if (left() > 0 && !end.isDone()) {
+                if (leftAfter(kept.mostNanos()) == 0) {
+                    runtime.confirmations.run(this::isHeld);
+                }
+                expiry = runtime.background.after(untilCheck(), this::checkExpiry);
+                isScheduled = true;
+            }
+        } finally {
+            if (!isScheduled) {
+                lose();
+            }
         }
     }
 
     private long untilCheck() {
-        return Math.min(CHECK_NANOS, leftAfter(kept.mostNanos()));
+        long byBothClocks = leftAfter(kept.mostNanos());
+        return Math.min(CHECK_NANOS, byBothClocks > 0 ? byBothClocks : left());
     }
 
     /// Returns the time that the lease has left by the monotonic clock alone.

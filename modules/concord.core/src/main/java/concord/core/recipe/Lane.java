@@ -1,6 +1,7 @@
 package concord.core.recipe;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import concord.core.hold.Background;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.Future;
@@ -62,12 +63,7 @@ final class Lane {
 
     private void work(Runnable first) {
         for (Runnable task = first; task != null; task = nextOrRetire()) {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                Thread thread = Thread.currentThread();
-                thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-            }
+            Background.runLogged(task);
         }
     }
 

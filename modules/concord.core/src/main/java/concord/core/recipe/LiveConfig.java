@@ -1,10 +1,10 @@
 package concord.core.recipe;
 
-import static java.lang.System.Logger.Level.DEBUG;
 import static java.lang.System.Logger.Level.WARNING;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import concord.core.Changes;
 import concord.core.ConcordException;
 import concord.core.Consistency;
 import concord.core.Entry;
@@ -12,23 +12,26 @@ import concord.core.Page;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
-import concord.core.Watch;
-import concord.core.Watcher;
+import concord.core.hold.Background;
+import concord.core.hold.BackgroundMirror;
+import concord.core.hold.BackgroundMirror.Start;
+import concord.core.hold.Mirror;
 import concord.core.log.QueuedLogger;
 import concord.core.recipe.ConfigValues.Named;
 import concord.core.value.Unquoted;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// An object that is made from the keys under some prefixes, and replaced whole when they change.
 ///
@@ -42,7 +45,7 @@ import java.util.function.Supplier;
 /// Each object shows all prefixes at one revision, so it has all of a transaction or nothing.
 /// Revisions that follow each other quickly may arrive as one. [#get] never contacts the store, and
 /// returns the last object during an outage. Values that do not fit are logged and leave the last
-/// object in place.
+/// object in place. In both cases, [#problem] says so.
 ///
 /// Each change reads all the prefixes again, so keep them to configuration. Close it before its
 /// store.
@@ -55,15 +58,14 @@ import java.util.function.Supplier;
 public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
 
     private static final System.Logger LOG = QueuedLogger.named("concord");
-    private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final long UNREAD = -1;
 
-    private final Store store;
     private final Function<ConfigValues, T> view;
     private final Function<Named, ?> visible;
     private final List<String> prefixes;
-    private final List<Thread> followers = new ArrayList<>();
+    private final List<BackgroundMirror> mirrors = new ArrayList<>();
     private final List<Consumer<? super T>> listeners = new CopyOnWriteArrayList<>();
+
+    private final List<Consumer<Optional<String>>> problemListeners = new CopyOnWriteArrayList<>();
 
     /// Orders the updates and the calls of listeners.
     private final ReentrantLock updating = new ReentrantLock();
@@ -71,6 +73,13 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     private volatile T current;
     private volatile long revision;
     private volatile boolean closed;
+
+    /// Why the stored values are not in the object, if they do not fit.
+    private volatile @Nullable String refusal;
+
+    /// The problem that its listeners have heard last.
+    @GuardedBy("updating")
+    private Optional<String> told = Optional.empty();
 
     /// The revision of the last values that could be converted to an object.
     @GuardedBy("updating")
@@ -88,58 +97,69 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
             Function<ConfigValues, T> view,
             Function<Named, ?> visible,
             List<String> prefixes,
-            Read first) {
-        this.store = store;
+            boolean readsFirst) {
+        if (prefixes.isEmpty()) {
+            throw new ConcordException.InvalidRequest("prefixes is empty; name at least one");
+        }
         this.view = view;
         this.visible = visible;
-        this.source = first.values().keys().stream().map(visible).toList();
-        this.prefixes = prefixes;
-        this.current = view.apply(first.values());
-        this.revision = first.revision();
+        this.prefixes = List.copyOf(prefixes);
+        var first = new AtomicReference<>(ConfigValues.NONE);
+        Start start =
+                readsFirst
+                        ? Start.read(
+                                store.reading(Consistency.STRONG),
+                                it -> {
+                                    Read read = read(it, prefixes);
+                                    first.set(read.values());
+                                    return read.revision();
+                                })
+                        : Start.UNREAD;
+        this.source = first.get().keys().stream().map(visible).toList();
+        this.current = view.apply(first.get());
+        this.revision = start.revision();
         this.accepted = revision;
-        for (String prefix : prefixes) {
-            followers.add(Background.thread("concord-config " + prefix, () -> watch(prefix)));
+        prefixes.forEach(prefix -> mirrors.add(new OfPrefix(store, prefix)));
+        try {
+            for (int i = 0; i < prefixes.size(); i++) {
+                mirrors.get(i)
+                        .start(Background.threads("concord-config " + prefixes.get(i)), start);
+            }
+        } catch (Throwable noThread) {
+            close();
+            throw noThread;
         }
-        followers.forEach(Thread::start);
     }
 
     /// Follows prefixes as one object, converted by [ConfigValues#as].
     ///
     /// @param prefixes the prefixes; later ones override earlier ones
-    /// @throws ConcordException if the first read fails, or the values do not fit the type
+    /// @throws ConcordException if the store refuses the caller, no member answers, or the values
+    ///   do not fit the type
     public static <T> LiveConfig<T> follow(Store store, Class<T> type, String... prefixes) {
-        List<String> all = checked(List.of(prefixes));
         return new LiveConfig<>(
                 store,
                 values -> values.as(type),
                 it -> Map.entry(it.key(), it.value()),
-                all,
-                read(store, all));
+                List.of(prefixes),
+                /* readsFirst= */ true);
     }
 
     /// Follows prefixes through a function, which may throw to refuse the values. It also sees
     /// their revisions, so every write counts as a change.
     ///
     /// @param prefixes the prefixes; later ones override earlier ones
-    /// @throws ConcordException if the first read fails
+    /// @throws ConcordException if the store refuses the caller, or no member answers
     public static <T> LiveConfig<T> follow(
             Store store, Function<ConfigValues, T> view, List<String> prefixes) {
-        return new LiveConfig<>(store, view, it -> it, checked(prefixes), read(store, prefixes));
+        return new LiveConfig<>(store, view, it -> it, prefixes, /* readsFirst= */ true);
     }
 
     /// Like [#follow(Store, Function, List)], but starts with no values, and reads them in the
     /// background as soon as the store answers.
     public static <T> LiveConfig<T> followEventually(
             Store store, Function<ConfigValues, T> view, List<String> prefixes) {
-        return new LiveConfig<>(
-                store, view, it -> it, checked(prefixes), new Read(UNREAD, ConfigValues.NONE));
-    }
-
-    private static List<String> checked(List<String> prefixes) {
-        if (prefixes.isEmpty()) {
-            throw new ConcordException.InvalidRequest("prefixes is empty; name at least one");
-        }
-        return List.copyOf(prefixes);
+        return new LiveConfig<>(store, view, it -> it, prefixes, /* readsFirst= */ false);
     }
 
     /// Returns the current object.
@@ -154,90 +174,135 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         updating.lock();
         try {
             listeners.add(listener);
-            tell(listener);
+            tell(listener, current);
         } finally {
             updating.unlock();
         }
     }
 
-    /// Watches one prefix, and reads all prefixes again after each change. Each prefix has a watch
-    /// of its own, because one watch for all would need the right to read the keys between them.
-    private void watch(String prefix) {
-        boolean failing = false;
-        while (!closed) {
-            try {
-                if (failing) {
-                    RecipeRuntime.of(store).background().sleep(RETRY.toNanos());
-                }
-                if (failing || revision == UNREAD) {
-                    update(Long.MAX_VALUE);
-                }
-                try (Watcher watcher = store.watch(Watch.prefix(prefix).from(revision + 1))) {
-                    failing = false;
-                    while (!closed) {
-                        update(watcher.next().revision());
-                    }
-                }
-            } catch (InterruptedException e) {
-                // interrupted by close()
-            } catch (ConcordException e) {
-                LOG.log(
-                        failing || closed || e instanceof ConcordException.Compacted
-                                ? DEBUG
-                                : WARNING,
-                        "Cannot follow '%s': %s. Its last values apply until a retry succeeds."
-                                .formatted(prefix, e.getMessage()));
-                failing = true;
-            }
-        }
+    /// Returns why the object may be stale, or empty while it is current.
+    ///
+    /// @since 0.9.0
+    public Optional<String> problem() {
+        return mirrors.stream()
+                .flatMap(it -> it.problem().stream())
+                .findFirst()
+                .or(() -> Optional.ofNullable(refusal));
     }
 
-    private void update(long announced) throws InterruptedException {
-        updating.lockInterruptibly();
+    /// Calls a listener with the [#problem], and then whenever that changes. The rules of
+    /// [#subscribe] apply.
+    ///
+    /// @since 0.9.0
+    public void onProblem(Consumer<Optional<String>> listener) {
+        updating.lock();
         try {
-            if (announced > revision) {
-                Read read = read(store, prefixes);
-                revision = read.revision();
-                replace(read.values());
-            }
+            tellProblem();
+            problemListeners.add(listener);
+            tell(listener, told);
         } finally {
             updating.unlock();
         }
     }
 
     @GuardedBy("updating")
-    private void replace(ConfigValues values) {
+    private void tellProblem() {
+        Optional<String> problem = problem();
+        if (!closed && !problem.equals(told)) {
+            told = problem;
+            problemListeners.forEach(it -> tell(it, problem));
+        }
+    }
+
+    /// Watches one prefix, and reads all prefixes again after each change. Each prefix has a watch
+    /// of its own, because one watch for all would need the right to read the keys between them.
+    private final class OfPrefix extends BackgroundMirror {
+
+        private final Store store;
+
+        OfPrefix(Store store, String prefix) {
+            super(store, prefix, Range.prefix(prefix));
+            this.store = store;
+        }
+
+        @Override
+        protected long replace(Store source) {
+            return update(source, Long.MAX_VALUE);
+        }
+
+        @Override
+        protected void apply(Changes changes) {
+            var _ = update(store, changes.revision());
+        }
+
+        @Override
+        protected void afterStep() {
+            if (!problemListeners.isEmpty()) {
+                updating.lock();
+                try {
+                    tellProblem();
+                } finally {
+                    updating.unlock();
+                }
+            }
+        }
+    }
+
+    /// The read is strong, so that it is never behind a watch that another member serves.
+    ///
+    /// @return the revision of the values
+    private long update(Store store, long announced) {
+        updating.lock();
+        try {
+            if (announced > revision) {
+                Read read = read(store.reading(Consistency.STRONG), prefixes);
+                replace(read.values(), read.revision());
+                revision = read.revision();
+            }
+            return revision;
+        } finally {
+            updating.unlock();
+        }
+    }
+
+    @GuardedBy("updating")
+    private void replace(ConfigValues values, long at) {
         T next;
         try {
             next = view.apply(values);
-        } catch (RuntimeException | Error e) {
+        } catch (OutOfMemoryError e) {
+            throw e; // the values may be good, so they are read again
+        } catch (Throwable e) {
             // The exception's message may quote a value, and that may be a secret.
-
             long last = accepted;
             List<String> written =
                     values.keys().stream()
                             .filter(it -> it.revision() > last)
                             .map(Named::name)
                             .toList();
-            LOG.log(
-                    WARNING,
+            refusal =
                     "%s at revision %d is refused: the conversion threw %s after a change of %s. The last values apply until it is corrected."
-                            .formatted(prefixes, revision, e.getClass().getSimpleName(), written));
+                            .formatted(prefixes, at, e.getClass().getSimpleName(), written);
+            LOG.log(WARNING, refusal);
             return;
         }
-        accepted = revision;
+        accepted = at;
         List<?> seen = values.keys().stream().map(visible).toList();
-        if (!closed && !seen.equals(source)) {
+        boolean isNews = !closed && !seen.equals(source);
+        if (isNews) {
             source = seen;
             current = next;
-            List.copyOf(listeners).forEach(this::tell);
+        }
+        refusal = null;
+        if (isNews) {
+            listeners.forEach(it -> tell(it, next));
         }
     }
 
-    private void tell(Consumer<? super T> listener) {
+    private <N> void tell(Consumer<? super N> listener, N news) {
         try {
-            listener.accept(current);
-        } catch (RuntimeException | Error e) {
+            listener.accept(news);
+        } catch (Throwable e) {
             LOG.log(
                     WARNING,
                     "A listener of " + prefixes + " failed. It stays subscribed.",
@@ -245,15 +310,13 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
         }
     }
 
-    /// The read is strong, so that it is never behind a watch that another member serves.
+    /// Reads all prefixes at one revision.
     private static Read read(Store store, List<String> prefixes) {
         List<Named> all = new ArrayList<>();
-        long revision = UNREAD;
+        long revision = Mirror.NONE;
         for (String prefix : prefixes) {
             Range range = Range.prefix(prefix).limit(Integer.MAX_VALUE);
-            Page page =
-                    store.reading(Consistency.STRONG)
-                            .list(revision == UNREAD ? range : range.at(revision));
+            Page page = store.list(revision == Mirror.NONE ? range : range.at(revision));
             revision = page.revision();
             page.entries().forEach(entry -> named(prefix, entry).ifPresent(all::add));
         }
@@ -290,6 +353,6 @@ public final class LiveConfig<T> implements Supplier<T>, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        followers.forEach(Thread::interrupt);
+        mirrors.forEach(Mirror::close);
     }
 }

@@ -1,9 +1,9 @@
 package concord.core.recipe;
 
-import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.core.hold.Background;
 import concord.core.hold.Holder;
 import concord.core.value.StoredValue;
 import java.time.Duration;
@@ -53,7 +53,7 @@ import java.util.Optional;
 public final class Lock {
 
     private final RecipeStore store;
-    private final QueueEntry.Queue queue;
+    private final KeptPlace.Queue queue;
     private final Duration ttl;
     private final Value holder;
 
@@ -68,7 +68,7 @@ public final class Lock {
     private Lock(Store store, String name, Duration ttl, String holder) {
         LockRefusal.check(store);
         this.store = RecipeRuntime.of(store);
-        this.queue = QueueEntry.Queue.of(Claim.Kind.LOCK, name, 1);
+        this.queue = new KeptPlace.Queue(Claim.Kind.LOCK, name, 1);
         this.ttl = ttl;
         this.holder = holder.isEmpty() ? StoredValue.NULL : Value.of(holder);
     }
@@ -96,7 +96,7 @@ public final class Lock {
     ///   caller has joined the queue. It is `Unavailable` if the store is closed or the thread is
     ///   interrupted; the interrupt flag stays set.
     public Optional<Held> acquire(Duration timeout) {
-        return QueueEntry.acquire(store, queue, holder, ttl, timeout).map(Held::new);
+        return KeptPlace.acquire(store, queue, holder, ttl, timeout).map(Held::new);
     }
 
     /// Reports the beginning of an attempt that will call [#awaitTurn].
@@ -105,8 +105,8 @@ public final class Lock {
     }
 
     /// Acquires the lock without reporting an attempt.
-    Optional<QueueEntry> awaitTurn(Deadline deadline) {
-        return QueueEntry.awaitTurn(store, queue, holder, ttl, deadline);
+    Optional<KeptPlace> awaitTurn(Deadline deadline) {
+        return KeptPlace.awaitTurn(store, queue, holder, ttl, deadline);
     }
 
     Background background() {
@@ -128,9 +128,9 @@ public final class Lock {
     /// A held lock, which is kept alive until closed. It is thread-safe.
     public static final class Held implements AutoCloseable {
 
-        private final QueueEntry queued;
+        private final KeptPlace queued;
 
-        Held(QueueEntry queued) {
+        Held(KeptPlace queued) {
             this.queued = queued;
         }
 

@@ -1,11 +1,17 @@
 package concord.core.recipe;
 
+import static java.lang.System.Logger.Level.WARNING;
+
 import concord.core.Store;
-import concord.core.log.QueuedLogger;
+import concord.core.hold.Background;
 import concord.core.recipe.LockObserver.Group;
 import concord.core.recipe.LockObserver.Outcome;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,16 +29,20 @@ import java.util.stream.Stream;
 /// @since 0.6.0
 public final class LockMonitor {
 
-    private static final System.Logger LOG = QueuedLogger.named("concord");
-
     private final LockGroups groups = new LockGroups();
     private final Background clocks;
+
+    /// Tells the observers of an end that the timer's thread has found, which must not block.
+    private final Lane later;
+
+    private final Map<Participant, Claim.Kind> participants = new ConcurrentHashMap<>();
 
     /// Any thread reads it. The monitor guards no field, and only orders the replacements.
     private volatile List<LockObserver> observers = List.of();
 
     LockMonitor(Background clocks) {
         this.clocks = clocks;
+        this.later = new Lane(1, clocks);
     }
 
     /// Returns the monitor of a store. All views of a member or a client have the same one. An
@@ -52,6 +62,24 @@ public final class LockMonitor {
         observers = observers.stream().filter(it -> !it.equals(observer)).toList();
     }
 
+    /// Returns the [problems][Participant#problem] of this process's candidacies or assignments.
+    ///
+    /// @param kind `ELECTION` or `PARTITION`
+    /// @since 0.9.0
+    public List<String> problems(Claim.Kind kind) {
+        return participants.entrySet().stream()
+                .filter(it -> it.getValue() == kind)
+                .flatMap(it -> it.getKey().problem().stream())
+                .sorted()
+                .toList();
+    }
+
+    /// Reports the problems of a participant until it has left.
+    void follow(Claim.Kind kind, Participant participant, CompletionStage<?> left) {
+        participants.put(participant, kind);
+        var _ = left.thenRun(() -> participants.remove(participant));
+    }
+
     /// Returns the group in which a lock is counted.
     ///
     /// @since 0.8.0
@@ -66,8 +94,8 @@ public final class LockMonitor {
         if (present.isEmpty()) {
             return Attempt.UNOBSERVED;
         }
-        var attempt = new Attempt(present, groups.groupOf(kind, lockName), clocks::nanoTime);
-
+        var attempt =
+                new Attempt(present, groups.groupOf(kind, lockName), clocks::nanoTime, later::run);
         attempt.tell(it -> it.attemptBegan(attempt.group));
         return attempt;
     }
@@ -76,20 +104,23 @@ public final class LockMonitor {
     public static final class Attempt {
 
         private static final Attempt UNOBSERVED =
-                new Attempt(List.of(), new Group(Claim.Kind.LOCK, Group.OTHER), () -> 0);
+                new Attempt(List.of(), new Group(Claim.Kind.LOCK, Group.OTHER), () -> 0, _ -> {});
 
         private final List<LockObserver> observers;
         private final Group group;
         private final LongSupplier nanoTime;
+        private final Executor later;
         private final AtomicBoolean isHeld = new AtomicBoolean();
 
         /// The beginning of the attempt, and after its end, that of the hold.
         private volatile long sinceNanos;
 
-        private Attempt(List<LockObserver> observers, Group group, LongSupplier nanoTime) {
+        private Attempt(
+                List<LockObserver> observers, Group group, LongSupplier nanoTime, Executor later) {
             this.observers = observers;
             this.group = group;
             this.nanoTime = nanoTime;
+            this.later = later;
             this.sinceNanos = nanoTime.getAsLong();
         }
 
@@ -114,14 +145,23 @@ public final class LockMonitor {
             }
         }
 
-        /// Ends the attempt of a recipe, and ends the hold when the entry's lease ends.
+        /// Like [#endHold], but a slow observer cannot delay the other reactions to a loss.
+        void endHoldOnAnyThread(boolean isLost) {
+            if (isLost) {
+                later.execute(() -> endHold(true));
+            } else {
+                endHold(false);
+            }
+        }
+
+        /// Ends the attempt of a recipe, and ends the hold when the place's lease ends.
         ///
         /// @param acquired empty on timeout
-        void endWith(Optional<QueueEntry> acquired) {
+        void endWith(Optional<KeptPlace> acquired) {
             end(acquired.isPresent() ? Outcome.ACQUIRED : Outcome.BUSY);
             if (!observers.isEmpty() && acquired.isPresent()) {
                 KeptLease lease = acquired.get().lease();
-                lease.onEnd(() -> endHold(lease.isLost()));
+                lease.onEnd(() -> endHoldOnAnyThread(lease.isLost()));
             }
         }
 
@@ -138,9 +178,9 @@ public final class LockMonitor {
             for (LockObserver observer : observers) {
                 try {
                     signal.accept(observer);
-                } catch (RuntimeException | Error e) {
+                } catch (Throwable e) {
                     // If this reached the caller, it would never release the lock that it has got.
-                    LOG.log(System.Logger.Level.WARNING, "An observer of locks has failed.", e);
+                    Background.log(WARNING, "An observer of locks has failed.", e);
                 }
             }
         }

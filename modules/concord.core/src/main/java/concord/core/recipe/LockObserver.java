@@ -2,8 +2,8 @@ package concord.core.recipe;
 
 import java.util.Locale;
 
-/// Receives what happens to the locks, leaderships and semaphore permits that this process takes
-/// through one store. Add it to the store's [LockMonitor].
+/// Receives what happens to the locks, leaderships, partitions and semaphore permits that this
+/// process takes through one store. Add it to the store's [LockMonitor].
 ///
 /// The methods run on the threads that take, release and renew locks. They must return quickly, and
 /// must not block or call the store. An exception is logged and does not affect the lock.

@@ -1,6 +1,7 @@
 package concord.core.recipe;
 
 import concord.core.Store;
+import concord.core.facade.LeasesFacade;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class LockRefusal {
     }
 
     private static Optional<LockRefusal> of(Store store) {
-        return RecipeRuntime.behind(store).map(it -> it.get(LockRefusal.class, LockRefusal::new));
+        return LeasesFacade.handlerBehind(store)
+                .map(it -> it.attachments().get(LockRefusal.class, LockRefusal::new));
     }
 }

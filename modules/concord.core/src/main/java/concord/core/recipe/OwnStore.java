@@ -6,17 +6,16 @@ import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Store;
 import concord.core.WriteOutcome;
-import concord.core.auth.AccessRole;
 import concord.core.facade.StoreFacade;
-import concord.core.request.AccessRequest;
+import concord.core.hold.Stopwatch;
 import concord.core.request.Context;
 import concord.core.request.Handler;
 import concord.core.request.LeaseRequest;
 import concord.core.request.QueueServer;
 import concord.core.request.QueueServer.Joined;
+import concord.core.spi.Arrival;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -63,11 +62,6 @@ record OwnStore(StoreFacade view, RecipeRuntime runtime, @Nullable QueueServer s
     }
 
     @Override
-    public Optional<AccessRole> callersRole() {
-        return view.handler().handle(AccessRequest.GetRole.CALLER, options());
-    }
-
-    @Override
     public Duration updateTimeout() {
         return timeout();
     }
@@ -78,10 +72,10 @@ record OwnStore(StoreFacade view, RecipeRuntime runtime, @Nullable QueueServer s
     }
 
     /// Joins with one request. A member in this process has applied the put when the call returns,
-    /// so the queue can be read there without a barrier; `hold/Places` says why an old copy is
+    /// so the queue can be read there without a barrier; `hold/QueueCopy` says why an old copy is
     /// safe.
     @Override
-    public Place join(
+    public Arrival join(
             Duration ttl,
             LongFunction<Put> ofLease,
             Deadline deadline,
@@ -105,6 +99,6 @@ record OwnStore(StoreFacade view, RecipeRuntime runtime, @Nullable QueueServer s
         RecipeStore reads =
                 server != null ? this : RecipeRuntime.of(view.reading(Consistency.EVENTUAL));
         KeptLease lease = new KeptLease(this, id, request.ttl(), asked);
-        return new Place(reads, request.put().key(), lease, joined);
+        return new Arrival(reads, request.put().key(), lease, joined);
     }
 }

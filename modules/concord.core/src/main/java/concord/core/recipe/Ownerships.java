@@ -1,15 +1,18 @@
 package concord.core.recipe;
 
-import static java.lang.System.Logger.Level.WARNING;
 import static java.util.stream.Collectors.toCollection;
 
+import concord.core.hold.Background;
+import concord.core.hold.Group;
 import concord.core.hold.GroupMember;
 import concord.core.hold.Share;
 import concord.core.hold.Share.Owned;
-import concord.core.log.QueuedLogger;
+import concord.core.hold.Supervisor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,96 +20,179 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The [Partition]s of an [Assignment], with their work. Only the assignment's thread adds them,
 /// and any thread may stop them.
 final class Ownerships {
 
-    private static final System.Logger LOG = QueuedLogger.named("concord");
+    /// The first and the longest time for which an instance stays out after a setback.
+    private static final Duration FIRST_ABSENCE = Duration.ofSeconds(2);
 
+    private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
+
+    /// The time for which it stays out if no other member is left to do the work.
+    private static final Duration ABSENCE_ALONE = Duration.ofSeconds(1);
+
+    private final RecipeRuntime runtime;
     private final PartitionWork work;
-    private final Background clocks;
     private final Duration ttl;
+    private final Setback setback;
 
     /// The last ownership of each partition. An ended one stays, so that it never starts again.
     private final Map<Integer, Partition> last = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    /// The ownerships that have not been seen to end. Only the assignment's thread uses it.
+    private final Set<Partition> running = new LinkedHashSet<>();
 
-    Ownerships(PartitionWork work, Background clocks, Duration ttl) {
+    private Duration absence = FIRST_ABSENCE;
+    private volatile boolean isLeaving;
+
+    Ownerships(RecipeRuntime runtime, Group group, PartitionWork work, Duration ttl) {
+        this.runtime = runtime;
         this.work = work;
-        this.clocks = clocks;
         this.ttl = ttl;
+        this.setback = new Setback(runtime.background, "a partition of '" + group.name() + "'");
     }
 
-    /// Starts the work of new partitions, and stops that of all which the member does not keep.
+    /// Starts the work of new partitions, and ends that of all which the member does not keep.
     ///
     /// @return the partitions that it must release, since they have no work any more
     List<Owned> follow(Share share, GroupMember member, KeptLease lease) {
         Set<Owned> kept = new HashSet<>(share.keep());
-        stop(it -> !kept.contains(it.owned));
-        List<Owned> idle = new ArrayList<>();
-        for (Owned owned : Stream.concat(kept.stream(), share.giveUp().stream()).toList()) {
-            Partition before = last.get(owned.partition());
-            if (before != null && !before.ended.isDone()) {
-                continue; // it runs, or the work of a lost ownership has yet to return
+        Set<Owned> givenUp = new HashSet<>(share.giveUp());
+        for (Partition each : running) {
+            if (givenUp.contains(each.owned)) {
+                each.supervisor.stop();
+            } else if (!kept.contains(each.owned)) {
+                each.supervisor.abort();
             }
+        }
+        List<Owned> idle = new ArrayList<>();
+        for (Owned owned : Stream.concat(share.keep().stream(), givenUp.stream()).toList()) {
+            Partition before = last.get(owned.partition());
             // A restore can bring back an ownership whose token has been overtaken.
-            if (kept.contains(owned) && (before == null || before.token() < owned.token())) {
-                var next = new Partition(member, lease, owned, clocks);
-                last.put(owned.partition(), next);
-                next.start(work);
-            } else {
+            boolean isNew = before == null || before.token() < owned.token();
+            if (before != null && !before.supervisor.hasEnded()) {
+                if (isNew) {
+                    idle.add(owned); // the work of a lost ownership has yet to return
+                }
+            } else if (!isNew || !kept.contains(owned) || !start(member, lease, owned)) {
                 idle.add(owned);
             }
         }
-        warnIfOverdue();
+        // This comes last, so that no partition that has failed is released unnoticed.
+        for (var each = running.iterator(); each.hasNext(); ) {
+            Supervisor supervisor = each.next().supervisor;
+            if (supervisor.hasEnded()) {
+                supervisor.failure().ifPresent(this::stayOutAfter);
+                each.remove();
+            }
+        }
         return idle;
     }
 
-    void stop(Predicate<Partition> which) {
-        last.values().stream().filter(which).forEach(Partition::stop);
+    /// @return whether the work runs
+    private boolean start(GroupMember member, KeptLease lease, Owned owned) {
+        var partition = new Partition(member, lease, owned, runtime.background, ttl);
+        Supervisor supervisor = partition.supervisor;
+        running.add(partition);
+        last.put(owned.partition(), partition);
+        try {
+            if (isLeaving) { // stopAll() may have missed it
+                supervisor.stop();
+            } else {
+                var attempt = runtime.monitor.begin(Claim.Kind.PARTITION, partition.toString());
+                attempt.end(LockObserver.Outcome.ACQUIRED);
+                supervisor.whenEnded(() -> attempt.endHoldOnAnyThread(supervisor.wasLost()));
+                partition.start(work, setback::log);
+            }
+        } catch (Throwable e) {
+            supervisor.fail(e);
+        }
+        return !supervisor.hasEnded();
     }
 
-    /// Waits for all work, however long it takes, and ignores interrupts.
+    /// The absence doubles while the others do the work that fails here.
+    private void stayOutAfter(Throwable failure) {
+        if (!setback.isOpen() && setback.hasLasted(LONGEST_ABSENCE)) {
+            absence = FIRST_ABSENCE;
+        }
+        setback.open(failure);
+    }
+
+    /// Decides whether the instance takes no partitions for now, and so must not be a member.
+    ///
+    /// @param wantsMore whether it would join or take a partition otherwise
+    /// @param isAlone whether the group has no member
+    boolean staysOut(boolean wantsMore, boolean isAlone) {
+        if (setback.isOpen() && setback.hasLasted(isAlone ? ABSENCE_ALONE : absence)) {
+            Duration doubled = Collections.min(List.of(absence.multipliedBy(2), LONGEST_ABSENCE));
+            absence = isAlone ? FIRST_ABSENCE : doubled;
+            setback.close();
+        }
+        if (wantsMore && !setback.isOpen()) {
+            checkThreads();
+        }
+        return setback.isOpen()
+                || running.stream()
+                        .map(it -> it.supervisor)
+                        .anyMatch(it -> it.outlivesHold() || it.overdue().isPresent());
+    }
+
+    /// Starts a thread on trial. The renewals get theirs first, before the work can take all.
+    private void checkThreads() {
+        try {
+            runtime.background.now(() -> {});
+            Background.threads("concord-partition").start(() -> {});
+        } catch (OutOfMemoryError refused) {
+            stayOutAfter(refused);
+            setback.log(refused);
+        }
+    }
+
+    /// Interrupts the work under a lease that is lost.
+    void abortAll(KeptLease lost) {
+        for (Partition each : last.values()) {
+            if (each.lease.equals(lost)) {
+                each.supervisor.abort();
+            }
+        }
+    }
+
+    /// Asks all work to end, and starts none from now on.
+    void stopAll() {
+        isLeaving = true;
+        last.values().forEach(it -> it.supervisor.stop());
+    }
+
+    /// Returns the ownerships that have ended, but may not have been released.
+    List<Owned> ended() {
+        return running.stream().filter(it -> it.supervisor.hasEnded()).map(it -> it.owned).toList();
+    }
+
+    /// Waits for all work, however long it takes.
     void awaitEnd() {
-        last.values().forEach(it -> it.ended.join());
+        for (Partition each : running) {
+            while (!each.supervisor.stopAndAwaitEnd(ttl)) {}
+        }
     }
 
-    boolean isWorker(Thread thread) {
-        return last.values().stream().anyMatch(it -> it.runsOn(thread));
+    boolean hasCaller() {
+        return last.values().stream().anyMatch(it -> it.supervisor.hasCaller());
     }
 
     SortedSet<Integer> held() {
-        return numbers(Partition::isHeld);
-    }
-
-    private SortedSet<Integer> numbers(Predicate<Partition> which) {
         return last.values().stream()
-                .filter(which)
+                .filter(Partition::isHeld)
                 .map(Partition::number)
                 .collect(toCollection(TreeSet::new));
     }
 
-    /// Describes the work that is still running one TTL after its interrupt, if there is any.
-    Optional<String> overdue() {
-        SortedSet<Integer> late = numbers(it -> it.isStoppingFor(ttl));
-        return late.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "The work of the partitions "
-                                + late
-                                + " ignores its interrupt, so they cannot move. Make it stop when"
-                                + " interrupted.");
-    }
-
-    void warnIfOverdue() {
-        Optional<String> overdue = overdue();
-        if (!hasWarned.getAndSet(overdue.isPresent())) {
-            overdue.ifPresent(it -> LOG.log(WARNING, it));
-        }
+    Optional<String> problem() {
+        return last.values().stream()
+                .flatMap(it -> it.supervisor.overdue().stream())
+                .findFirst()
+                .or(setback::problem);
     }
 }

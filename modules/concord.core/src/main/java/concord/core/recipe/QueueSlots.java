@@ -31,7 +31,7 @@ final class QueueSlots {
     private int free = COUNT;
 
     /// Until this time, threads wait beyond their deadlines. The first thread's arrival and each
-    /// grant set it one grace period ahead, and an entry that is blocked ends it at once.
+    /// grant set it one grace period ahead, and a place that is blocked ends it at once.
     private volatile Deadline mayBeFree;
 
     QueueSlots(RecipeStore store) {

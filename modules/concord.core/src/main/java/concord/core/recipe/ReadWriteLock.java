@@ -1,6 +1,5 @@
 package concord.core.recipe;
 
-import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.Value;
 import java.time.Duration;
@@ -22,11 +21,6 @@ import java.util.Optional;
 /// The notes on lost locks and fencing tokens in [Lock] also apply here.
 public final class ReadWriteLock {
 
-    /// The key suffixes that distinguish readers from writers.
-    private static final String READS = "r";
-
-    static final String WRITES = "w";
-
     private final RecipeStore store;
     private final String name;
     private final Duration ttl;
@@ -47,10 +41,7 @@ public final class ReadWriteLock {
     /// @return the held lock, or empty on timeout
     /// @throws ConcordException as [Lock#acquire] does
     public Optional<Lock.Held> read(Duration timeout) {
-        return acquire(
-                new QueueEntry.Queue(
-                        Claim.Kind.READ_LOCK, name, READS, key -> key.endsWith(WRITES), 1),
-                timeout);
+        return acquire(Claim.Kind.READ_LOCK, timeout);
     }
 
     /// Waits up to the given timeout to acquire the exclusive write lock.
@@ -58,12 +49,12 @@ public final class ReadWriteLock {
     /// @return the held lock, or empty on timeout
     /// @throws ConcordException as [Lock#acquire] does
     public Optional<Lock.Held> write(Duration timeout) {
-        return acquire(
-                new QueueEntry.Queue(Claim.Kind.WRITE_LOCK, name, WRITES, any -> true, 1), timeout);
+        return acquire(Claim.Kind.WRITE_LOCK, timeout);
     }
 
-    private Optional<Lock.Held> acquire(QueueEntry.Queue queue, Duration timeout) {
-        return QueueEntry.acquire(store, queue, Value.of(Claim.thisProcess()), ttl, timeout)
+    private Optional<Lock.Held> acquire(Claim.Kind kind, Duration timeout) {
+        var queue = new KeptPlace.Queue(kind, name, 1);
+        return KeptPlace.acquire(store, queue, Value.of(Claim.thisProcess()), ttl, timeout)
                 .map(Lock.Held::new);
     }
 }

@@ -4,14 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.Store;
 import concord.core.facade.LeasesFacade;
 import concord.core.facade.StoreFacade;
+import concord.core.hold.Background;
 import concord.core.hold.UnleasedKeys;
-import concord.core.request.Attachments;
 import concord.core.request.Handler;
 import concord.core.request.QueueServer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The handler of a member or a client owns the runtime, so all views of that store have the same
 /// one, whatever their timeout, consistency or token.
-final class RecipeRuntime implements Attachments.Closing {
+final class RecipeRuntime {
 
     private static final ForeignStores FOREIGN = new ForeignStores();
 
@@ -36,8 +35,11 @@ final class RecipeRuntime implements Attachments.Closing {
     /// Retries the revocations that have failed.
     final Lane revocations;
 
-    /// Notices that a lease has run out while its renewal still waits for an answer.
-    final Lane expiryChecks;
+    /// Asks the store whether a lease has outlasted a jump of the wall clock.
+    final Lane confirmations;
+
+    /// Puts the keys of registrations again.
+    final Lane registrations;
 
     /// Watches the keys of holders. Each watch also takes a stream of a client's connection.
     final Lane keyWatches;
@@ -60,36 +62,24 @@ final class RecipeRuntime implements Attachments.Closing {
         monitor = new LockMonitor(background);
         renewals = new Lane(64, background);
         revocations = new Lane(16, background);
-        expiryChecks = new Lane(8, background);
+        confirmations = new Lane(8, background);
+        registrations = new Lane(16, background);
         keyWatches = new Lane(256, background);
         Lane updates = new Lane(64, background); // sends those of counters and rate limiters
         additions = new Updates<>(Counter::addAll, updates);
         admissions = new Updates<>(RateLimiter::admit, updates);
     }
 
-    @Override
-    public void close() {
-        background.close();
-    }
-
     /// Finds out what a store can do, and with it its runtime. No other class asks for its type.
     static RecipeStore of(Store store) {
         if (!(store instanceof StoreFacade own)) {
-            return new ForeignStore(store, FOREIGN);
+            return new ForeignStore(store, FOREIGN, LeasesFacade.handlerBehind(store));
         }
         Handler handler = own.handler();
+        Background background = Background.of(handler);
         RecipeRuntime runtime =
-                handler.attachments()
-                        .get(RecipeRuntime.class, () -> new RecipeRuntime(new BackgroundThreads()));
+                handler.attachments().get(RecipeRuntime.class, () -> new RecipeRuntime(background));
         return new OwnStore(own, runtime, handler instanceof QueueServer server ? server : null);
-    }
-
-    /// Returns the state of the member or the client behind a store, even through a wrapper, which
-    /// hands out the leases of the store behind it.
-    static Optional<Attachments> behind(Store store) {
-        return store.leases() instanceof LeasesFacade own
-                ? Optional.of(own.handler().attachments())
-                : Optional.empty();
     }
 
     /// Counts the calling thread among the waiters of a queue, until it gives up its slot.

@@ -6,12 +6,11 @@ import concord.core.ConcordException;
 import concord.core.Key;
 import concord.core.Put;
 import concord.core.Store;
-import concord.core.auth.AccessRole;
+import concord.core.hold.Background;
 import concord.core.request.Context;
 import concord.core.request.Handler;
 import concord.core.request.QueueServer.Joined;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ sealed interface RecipeStore permits OwnStore, ForeignStore {
     ///
     /// @param reads the view from which the queue is read. A read through it includes the key, and
     ///   every change that a watch through it has reported
-    record Place(RecipeStore reads, Key key, KeptLease lease, Joined joined) {}
+    record Arrival(RecipeStore reads, Key key, KeptLease lease, Joined joined) {}
 
     Store view();
 
@@ -48,9 +47,6 @@ sealed interface RecipeStore permits OwnStore, ForeignStore {
     /// Returns the options of a request, or null if the runtime serves no other view.
     @Nullable Context options();
 
-    /// Returns the caller's role, if it has one and the store tells it.
-    Optional<AccessRole> callersRole();
-
     /// Returns the time that an update of a counter or a rate limiter may take in all.
     Duration updateTimeout();
 
@@ -61,7 +57,7 @@ sealed interface RecipeStore permits OwnStore, ForeignStore {
     ///
     /// @param ofLease makes the put from the id of the lease
     /// @param giveUp ends a lease that is already being renewed, if the put fails
-    Place join(
+    Arrival join(
             Duration ttl, LongFunction<Put> ofLease, Deadline deadline, Consumer<KeptLease> giveUp);
 
     default Background background() {

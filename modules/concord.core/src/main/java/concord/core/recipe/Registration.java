@@ -10,8 +10,11 @@ import concord.core.Put;
 import concord.core.Store;
 import concord.core.Value;
 import concord.core.WriteOutcome;
+import concord.core.hold.Backoff;
 import concord.core.log.QueuedLogger;
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// A key that exists for as long as this process runs, from [Store#register]. It expires within the
 /// TTL after the process dies, and is put again after an outage or a deletion.
@@ -28,37 +31,43 @@ import java.time.Duration;
 public final class Registration implements AutoCloseable {
 
     private static final System.Logger LOG = QueuedLogger.named("concord");
-    private static final Duration RETRY = Duration.ofSeconds(1);
     private static final int FIRST_ATTEMPTS = 3;
 
     private final RecipeStore store;
     private final Put put;
     private final Duration ttl;
 
-    /// One thread at a time replaces it: first the constructor's, and then that of each repair.
-    private volatile KeptLease lease;
+    /// One thread at a time uses it: first the constructor's, and then that of each attempt.
+    private final Backoff backoff = new Backoff();
 
+    /// The last lease with which the key was put, which may have ended.
+    private volatile @Nullable KeptLease lease;
+
+    private volatile @Nullable String problem;
     private volatile boolean isClosed;
 
-    /// Puts the key, and replaces any earlier value.
+    /// Puts the key, and replaces any earlier value. If the store does not answer, the call returns
+    /// after the store's timeout, and the key is put later.
     ///
     /// @param value a [Value], or an object for [Value#of]
-    /// @throws ConcordException if that put fails
+    /// @throws ConcordException if the store refuses that put
     public Registration(Store store, String key, Object value, Duration ttl) {
         this.store = RecipeRuntime.of(store);
         this.put = Put.of(Key.of(key), Value.of(value));
         this.ttl = ttl;
-        this.lease = registerFirst();
-        lease.onLost(this::repair);
-    }
-
-    /// A lease ends before its put if the store is slow, or this process is paused.
-    private KeptLease registerFirst() {
         for (int attempt = 0; attempt < FIRST_ATTEMPTS; attempt++) {
             try {
-                return register(put);
+                register();
+                return;
             } catch (ConcordException.NotFound e) {
-                // the next attempt has a new lease
+                // the lease has ended before the put, since the store is slow or this process
+                // paused
+            } catch (ConcordException e) {
+                if (!this.store.isRetryable(e) || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                retry(e.getMessage());
+                return;
             }
         }
         throw new ConcordException.Unavailable(
@@ -67,38 +76,52 @@ public final class Registration implements AutoCloseable {
                 .withOutcome(WriteOutcome.NOT_APPLIED);
     }
 
-    /// @return the lease, which is lost when the key is gone
-    private KeptLease register(Put write) {
+    /// Returns why the key may be missing from the store. It is put again by itself.
+    ///
+    /// @since 0.9.0
+    public Optional<String> problem() {
+        return Optional.ofNullable(problem);
+    }
+
+    /// Only the first put replaces a value. The lease is lost when the key is gone.
+    private void register() {
+        Put write = lease == null ? put : put.when(Condition.ABSENT);
         KeptLease granted = KeptLease.grant(store, store.view(), ttl);
         try {
             long revision = store.view().put(write.lease(granted.id())).revision();
             KeyWatch.start(store, put.key(), revision, granted);
-            return granted;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             granted.close(Deadline.LEAVE, () -> {});
             throw e;
+        }
+        lease = granted;
+        problem = null;
+        backoff.reset();
+        granted.onLostInline(() -> retry("it was deleted, or has expired"));
+        if (isClosed) {
+            granted.close();
+        }
+    }
+
+    /// The pause also limits the writes against something that keeps deleting the key.
+    private void retry(@Nullable String why) {
+        try {
+            String words =
+                    "The key '%s' is missing, and is put again: %s".formatted(put.key(), why);
+            LOG.log(words.equals(problem) || isClosed ? DEBUG : WARNING, words);
+            problem = words;
+        } finally {
+            var _ = store.runtime().registrations.after(backoff.nextNanos(), this::repair);
         }
     }
 
     private void repair() {
-        LOG.log(
-                WARNING,
-                "The key '" + put.key() + "' was deleted or has expired. It is put again.");
-        for (int failures = 0; !isClosed && !store.hasEnded(); failures++) {
-            try {
-                // The pause also limits the writes against something that keeps deleting the key.
-                store.background().sleep(failures == 0 ? RETRY.toNanos() / 10 : RETRY.toNanos());
-                lease = register(put.when(Condition.ABSENT));
-                lease.onLost(this::repair);
-                break;
-            } catch (InterruptedException | ConcordException e) {
-                LOG.log(
-                        failures == 0 ? WARNING : DEBUG,
-                        "Cannot put '" + put.key() + "', and retries: " + e.getMessage());
+        try {
+            if (!isClosed && !store.hasEnded()) {
+                register();
             }
-        }
-        if (isClosed) {
-            lease.close();
+        } catch (Throwable e) {
+            retry(e instanceof ConcordException ? e.getMessage() : e.getClass().getName());
         }
     }
 
@@ -107,6 +130,6 @@ public final class Registration implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        lease.close();
+        Optional.ofNullable(lease).ifPresent(KeptLease::close);
     }
 }

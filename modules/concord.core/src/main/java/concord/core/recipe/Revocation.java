@@ -1,9 +1,12 @@
 package concord.core.recipe;
 
+import static java.lang.System.Logger.Level.DEBUG;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import concord.core.ConcordException;
 import concord.core.Store;
+import concord.core.hold.Background;
+import concord.core.hold.Stopwatch;
 import concord.core.log.QueuedLogger;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -105,6 +108,9 @@ final class Revocation {
                                 + e.getMessage());
             }
             return !store.isRetryable(e);
+        } catch (Throwable e) {
+            Background.log(DEBUG, "The revocation of a lease has failed, and is retried.", e);
+            return false;
         }
     }
 }

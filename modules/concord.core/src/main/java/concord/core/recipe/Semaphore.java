@@ -21,7 +21,7 @@ import java.util.Optional;
 public final class Semaphore {
 
     private final RecipeStore store;
-    private final QueueEntry.Queue queue;
+    private final KeptPlace.Queue queue;
     private final Duration ttl;
 
     /// Creates a handle to the named semaphore.
@@ -38,7 +38,7 @@ public final class Semaphore {
         }
         LockRefusal.check(store);
         this.store = RecipeRuntime.of(store);
-        this.queue = QueueEntry.Queue.of(Claim.Kind.SEMAPHORE, name, permits);
+        this.queue = new KeptPlace.Queue(Claim.Kind.SEMAPHORE, name, permits);
         this.ttl = ttl;
     }
 
@@ -47,16 +47,16 @@ public final class Semaphore {
     /// @return the permit, or empty on timeout
     /// @throws ConcordException as [Lock#acquire] does
     public Optional<Permit> acquire(Duration timeout) {
-        return QueueEntry.acquire(store, queue, Value.of(Claim.thisProcess()), ttl, timeout)
+        return KeptPlace.acquire(store, queue, Value.of(Claim.thisProcess()), ttl, timeout)
                 .map(Permit::new);
     }
 
     /// A held permit, which is kept alive until closed.
     public static final class Permit implements AutoCloseable {
 
-        private final QueueEntry queued;
+        private final KeptPlace queued;
 
-        private Permit(QueueEntry queued) {
+        private Permit(KeptPlace queued) {
             this.queued = queued;
         }
 

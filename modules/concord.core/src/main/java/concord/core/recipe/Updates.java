@@ -174,7 +174,7 @@ final class Updates<T, R> {
     private void answer(RecipeStore store, Target target, List<Call<T, R>> calls) {
         try {
             update(store, target.key(), calls);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             calls.forEach(it -> it.result().completeExceptionally(e));
         } finally {
             startNext(store, target);

@@ -1,14 +1,14 @@
 package concord.core.recipe;
 
-import concord.core.hold.Places.Turn;
+import concord.core.hold.QueueCopy.Turn;
 
-/// What a thread that has an entry in a queue does next. [#of] decides, without a lock, a clock or
-/// a request, and [Waiters] carries the step out.
+/// What a thread that has a place in a queue does next. [#of] decides, without a lock, a clock or a
+/// request, and [Waiters] carries the step out.
 enum WaiterStep {
-    /// Hold the lock: fewer entries precede this one than the queue has permits.
+    /// Hold the lock: fewer places precede this one than the queue has permits.
     ACQUIRE,
 
-    /// Join the queue again at its end, because the entry's key is gone.
+    /// Join the queue again at its end, because the place's key is gone.
     REJOIN,
 
     /// Leave the queue, because the time to wait is over.
@@ -22,13 +22,13 @@ enum WaiterStep {
 
     /// Decides on the next step.
     ///
-    /// A waiter gives up only after it has seen an entry that blocks it. A waiter whose time is
-    /// over before that, as with a timeout of zero, must still get a free lock. It lists the queue
+    /// A waiter gives up only after it has seen a place that blocks it. A waiter whose time is over
+    /// before that, as with a timeout of zero, must still get a free lock. It lists the queue
     /// itself, because the thread that updates the copy may be waiting for a change.
     ///
-    /// @param turn what the shared copy of the queue says about the entry
+    /// @param turn what the shared copy of the queue says about the place
     /// @param isOver whether the time to wait is over
-    /// @param wasBlocked whether an earlier copy has shown the entry as blocked
+    /// @param wasBlocked whether an earlier copy has shown the place as blocked
     static WaiterStep of(Turn turn, boolean isOver, boolean wasBlocked) {
         return switch (turn) {
             case GRANTED -> ACQUIRE;

@@ -2,22 +2,24 @@ package concord.core.recipe;
 
 import concord.core.ConcordException;
 import concord.core.Store;
-import concord.core.hold.Places.Turn;
+import concord.core.hold.QueueCopy.Turn;
+import concord.core.hold.QueueMirror;
 import concord.core.hold.UnleasedKeys;
-import concord.core.recipe.SharedPlaces.Look;
+import concord.core.recipe.SharedQueue.Look;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// The threads of this process that wait in one queue. They share one copy of the queue, so their
 /// requests do not grow with their number.
 ///
-/// Each thread repeats three things: it looks at the copy in [SharedPlaces], lets [WaiterStep]
-/// decide, and takes that step. One thread at a time updates the copy through the [QueueReader].
+/// Each thread repeats three things: it looks at the copy in [SharedQueue], lets [WaiterStep]
+/// decide, and takes that step. One thread at a time updates the copy.
 final class Waiters {
 
     private final QueueSlots slots;
-    private final SharedPlaces copy;
-    private final QueueReader reader;
+    private final SharedQueue copy;
+    private final QueueMirror mirror;
     private final BooleanSupplier leaveRuntime;
 
     /// The number of threads that have a slot or wait for one.
@@ -30,9 +32,8 @@ final class Waiters {
             UnleasedKeys unleasedKeys,
             BooleanSupplier leaveRuntime) {
         this.slots = new QueueSlots(store);
-        this.copy = new SharedPlaces(prefix);
-        this.reader =
-                new QueueReader(store.background(), prefix, copy, unleasedKeys, () -> threads == 1);
+        this.mirror = new QueueMirror(prefix, unleasedKeys, store.background()::nanoTime);
+        this.copy = new SharedQueue(mirror);
         this.leaveRuntime = leaveRuntime;
     }
 
@@ -64,12 +65,12 @@ final class Waiters {
     /// The last thread to leave closes the watch.
     private void leave() {
         if (leaveRuntime.getAsBoolean()) {
-            reader.discard();
+            mirror.close();
         }
     }
 
-    /// One thread's right to have an entry in the queue. The thread takes its slot before it joins
-    /// the queue, and keeps the slot until its entry has acquired or is gone. A holder therefore
+    /// One thread's right to have a place in the queue. The thread takes its slot before it joins
+    /// the queue, and keeps the slot until its place has acquired or is gone. A holder therefore
     /// has no slot.
     final class Slot implements AutoCloseable {
 
@@ -86,17 +87,17 @@ final class Waiters {
             this.hasQueued = hasQueued;
         }
 
-        /// Waits until the entry may acquire, the entry is lost, or the time is over.
+        /// Waits until the place may acquire, the place is lost, or the time is over.
         ///
         /// @return `GRANTED`, `LOST` or `BLOCKED`, respectively
-        Turn await(QueueEntry entry, Deadline deadline) {
-            if (entry.isGrantedOnArrival()) {
+        Turn await(KeptPlace own, Deadline deadline) {
+            if (own.isGrantedOnArrival()) {
                 announce(Turn.GRANTED);
                 return Turn.GRANTED;
             }
-            while (entry.isKept()) {
+            while (own.isKept()) {
                 try {
-                    Turn turn = step(entry, deadline);
+                    Turn turn = step(own, deadline);
                     if (turn != Turn.UNKNOWN) {
                         return turn;
                     }
@@ -111,9 +112,9 @@ final class Waiters {
         }
 
         /// Takes one step, and returns `UNKNOWN` if the wait goes on.
-        private Turn step(QueueEntry entry, Deadline deadline) {
+        private Turn step(KeptPlace own, Deadline deadline) {
             boolean isOver = deadline.isOver();
-            Look look = copy.look(entry);
+            Look look = copy.look(own.place());
             WaiterStep step = WaiterStep.of(look.turn(), isOver, wasBlocked);
             announce(look.turn());
             return switch (step) {
@@ -121,13 +122,12 @@ final class Waiters {
                 case REJOIN -> Turn.LOST;
                 case GIVE_UP -> Turn.BLOCKED;
                 case LIST_ONCE -> {
-                    Turn listed =
-                            reader.list(deadline.lenient(entry.reads())).turnOf(entry.position());
+                    Turn listed = mirror.list(deadline.lenient(own.reads())).turnOf(own.place());
                     announce(listed);
                     yield listed == Turn.UNKNOWN ? Turn.BLOCKED : listed;
                 }
                 case AWAIT_UPDATE -> {
-                    awaitUpdate(entry, look, deadline);
+                    awaitUpdate(own, look, deadline);
                     yield Turn.UNKNOWN;
                 }
             };
@@ -146,25 +146,16 @@ final class Waiters {
             }
         }
 
-        private void awaitUpdate(QueueEntry entry, Look look, Deadline deadline) {
-            if (!copy.beginRead(look, deadline.slice())) {
-                return;
-            }
-            try {
-                // Until the entry is known to be blocked, the lock may be free, so its requests get
-                // the grace period even if the deadline is nearer.
-                Store view =
-                        wasBlocked
-                                ? deadline.strict(entry.reads())
-                                : deadline.lenient(entry.reads());
-                reader.update(view, entry, look.turn(), deadline);
-            } finally {
-                copy.endRead();
-            }
+        private void awaitUpdate(KeptPlace own, Look look, Deadline deadline) {
+            // Until the place is known to be blocked, the lock may be free, so its requests get
+            // the grace period even if the deadline is nearer.
+            Store view = wasBlocked ? deadline.strict(own.reads()) : deadline.lenient(own.reads());
+            Duration slice = deadline.slice();
+            copy.read(look, slice, it -> it.advance(view, own.place(), threads == 1, slice));
         }
 
         /// Leaves the queue. The slot stays taken until the store has confirmed the revocation, so
-        /// that slow revocations cannot pile up entries.
+        /// that slow revocations cannot pile up places.
         void giveUp(KeptLease lease) {
             isGivenUp = true;
             lease.close(Deadline.LEAVE, this::release);

@@ -4,6 +4,7 @@
 /// |---|---|
 /// | let one caller at a time work | [Lock], or the reentrant [FencedLock] |
 /// | keep one instance in charge | [Election] |
+/// | give each part of some work to one instance | [Partitions] |
 /// | admit many readers or one writer | [ReadWriteLock] |
 /// | limit how many callers work at once | [Semaphore] |
 /// | make instances wait for each other | [Barrier] |

@@ -161,7 +161,7 @@ public final class Callbacks implements Executor, AutoCloseable {
     private static void run(Group group, int number) {
         try {
             group.completion.accept(number);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             Thread current = Thread.currentThread();
             current.getUncaughtExceptionHandler().uncaughtException(current, e);
         }

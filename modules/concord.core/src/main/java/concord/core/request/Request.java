@@ -10,6 +10,7 @@ public sealed interface Request<R>
         permits KeyRequest,
                 IndexRequest,
                 LeaseRequest,
+                HoldRequest,
                 AccessRequest,
                 MemberRequest,
                 BackupRequest,

@@ -25,6 +25,7 @@ import concord.core.request.BackupRequest;
 import concord.core.request.Changed;
 import concord.core.request.Context;
 import concord.core.request.Handler;
+import concord.core.request.HoldRequest;
 import concord.core.request.IndexRequest;
 import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
@@ -150,6 +151,7 @@ public final class LocalHandler implements Handler {
     private Object answer(Request<?> request, Context context) {
         return switch (request) {
             case KeyRequest<?> key -> keys.answer(key, context);
+            case HoldRequest<?> hold -> keys.answer(hold.write(), context);
             case LeaseRequest<?> lease -> answer(lease, context);
             case IndexRequest<?> index -> answer(index, context);
             case AccessRequest<?> access -> answer(access, context);

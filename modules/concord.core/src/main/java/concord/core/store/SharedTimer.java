@@ -55,7 +55,7 @@ public final class SharedTimer {
     private void schedule() {
         try {
             later.execute(this::fire);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             fire(); // other callers rely on it
             throw e;
         }

@@ -23,9 +23,14 @@ import concord.core.auth.Access;
 import concord.core.auth.AccessRole;
 import concord.core.auth.Permission;
 import concord.core.facade.AccessFacade;
+import concord.core.facade.StoreFacade;
+import concord.core.hold.Hold;
+import concord.core.hold.Holds;
 import concord.core.request.AccessRequest;
 import concord.core.request.Attribute;
 import concord.core.request.AuditRequest;
+import concord.core.request.HoldRequest;
+import concord.core.request.KeyRequest;
 import concord.core.request.LeaseRequest;
 import concord.core.request.ProtocolRequest;
 import concord.core.request.Request;
@@ -126,6 +131,23 @@ record GuardedOperation(String name, Scope scope, Set<Permission> needs, Call ca
                         of(DELETE, READ),
                         (store, key) -> store.delete(Delete.of(key).returningPrevious())),
                 each("touch", of(WRITE), (store, key) -> store.touch(Touch.of(key, TTL))),
+                each(
+                        "acquire",
+                        of(WRITE),
+                        (store, key) ->
+                                ((StoreFacade) store)
+                                        .ask(
+                                                new HoldRequest.Acquire(
+                                                        new KeyRequest.Write<>(
+                                                                Put.of(key, VALUE))))),
+                each(
+                        "renew",
+                        of(WRITE, READ),
+                        (store, key) -> Holds.renew(store, List.of(new Hold(key, TTL, 1)))),
+                each(
+                        "release",
+                        of(DELETE, READ),
+                        (store, key) -> Holds.release(store, List.of(new Hold(key, TTL, 1)))),
                 each("get", of(READ), (store, key) -> store.get(key)),
                 each("get at revision", of(READ), (store, key) -> store.get(key, 1)),
                 async("async put", of(WRITE), (store, key) -> store.put(key, VALUE).join()),

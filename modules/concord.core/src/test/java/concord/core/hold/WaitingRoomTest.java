@@ -170,7 +170,7 @@ class WaitingRoomTest {
 
     @Test
     void noHoldHasTheTokenOfAnAbsentKey() {
-        String text = Hold.key(QUEUE, new UUID(0, 1), TTL) + "@0";
+        String text = Layout.keyOfCaller(QUEUE, new UUID(0, 1), TTL) + "@0";
 
         assertThrows(ConcordException.InvalidRequest.class, () -> Hold.parse(text));
     }

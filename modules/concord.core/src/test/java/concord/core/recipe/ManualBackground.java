@@ -2,6 +2,7 @@ package concord.core.recipe;
 
 import concord.core.Store;
 import concord.core.facade.StoreFacade;
+import concord.core.hold.Background;
 import concord.core.request.Context;
 import concord.core.request.Request;
 import java.time.Duration;
@@ -33,10 +34,7 @@ final class ManualBackground implements Background {
     /// holder, which would block the thread that moves the clocks.
     Store on(Store real, BiConsumer<Request<?>, Context> before) {
         Store view = Intercepted.store(real, before);
-        ((StoreFacade) view)
-                .handler()
-                .attachments()
-                .get(RecipeRuntime.class, () -> new RecipeRuntime(this));
+        ((StoreFacade) view).handler().attachments().get(Background.class, () -> this);
         return view;
     }
 
@@ -85,6 +83,11 @@ final class ManualBackground implements Background {
         var future = new FutureTask<>(task, true);
         timed.add(new Timed(nanos.get() + delayNanos, future));
         return future;
+    }
+
+    @Override
+    public Runnable prepare(String name, Runnable task) {
+        return Background.threads(name).unstarted(task)::start;
     }
 
     @Override

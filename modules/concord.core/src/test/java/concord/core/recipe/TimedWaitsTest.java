@@ -12,6 +12,7 @@ import concord.core.Key;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Value;
+import concord.core.hold.Mirror;
 import concord.core.request.KeyRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class TimedWaitsTest {
         held.close();
         assertFalse(waiter.result().isDone());
 
-        time.advance(Deadline.RECHECK);
+        time.advance(Mirror.RECHECK);
         assertTrue(waiter.get().isPresent());
     }
 

@@ -2,7 +2,7 @@ package concord.core.recipe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import concord.core.hold.Places.Turn;
+import concord.core.hold.QueueCopy.Turn;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

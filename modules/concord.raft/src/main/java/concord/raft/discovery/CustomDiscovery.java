@@ -110,7 +110,7 @@ public final class CustomDiscovery implements Discovery {
                 // until it is closed
             }
             source.unregister();
-        } catch (Exception e) {
+        } catch (Throwable e) {
             log.log(Level.WARNING, "custom discovery cannot unregister this member: " + e);
         }
     }
@@ -134,7 +134,7 @@ public final class CustomDiscovery implements Discovery {
             source.register(
                     settings, self.toString()); // first: of two that start, one sees the other
             found.addAll(find(source));
-        } catch (Exception | Error e) { // the entry of a running member must be renewed
+        } catch (Throwable e) { // the entry of a running member must be renewed
             if (!isFailing) {
                 log.log(Level.WARNING, "custom discovery failed and will be retried: " + e);
             }

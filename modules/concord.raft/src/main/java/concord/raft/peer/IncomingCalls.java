@@ -115,7 +115,7 @@ final class IncomingCalls implements FrameLink.Receiver {
         try {
             service.answer(question, Request.read(frame.body()))
                     .whenComplete((answer, failure) -> answered(call, answer, failure));
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             answered(call, null, e);
         }
     }
@@ -186,7 +186,7 @@ final class IncomingCalls implements FrameLink.Receiver {
         private void handleOnHelper(byte[] message) {
             try {
                 receiver.receive(message);
-            } catch (IOException | RuntimeException | Error e) {
+            } catch (Throwable e) {
                 refuse(PeerService.reason(e));
             } finally {
                 loop.execute(() -> {

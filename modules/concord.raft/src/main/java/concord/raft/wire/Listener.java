@@ -81,7 +81,7 @@ public final class Listener implements NetworkLoop.Selectable {
                 ungreeted.add(pipe);
                 pipe.accept(socket, sockets.allowsPlaintext().getAsBoolean());
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             retryLater(key, e);
         }
     }

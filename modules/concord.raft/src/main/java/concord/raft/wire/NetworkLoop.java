@@ -179,7 +179,7 @@ public final class NetworkLoop implements Executor, AutoCloseable {
             while (!isClosed || !tasks.isEmpty()) {
                 try {
                     turn(open, selected);
-                } catch (IOException | RuntimeException | Error e) {
+                } catch (Throwable e) {
                     report(e);
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
@@ -212,7 +212,7 @@ public final class NetworkLoop implements Executor, AutoCloseable {
             if (key.isValid()) {
                 owner.selected(key);
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             owner.end("this member could not handle a message");
             report(e);
         }
@@ -248,7 +248,7 @@ public final class NetworkLoop implements Executor, AutoCloseable {
     private static void runSafely(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             report(e);
         }
     }

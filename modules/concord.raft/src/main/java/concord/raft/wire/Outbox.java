@@ -70,7 +70,7 @@ final class Outbox {
                 throw new IOException("the other side has not taken " + bytes + " bytes");
             }
             return !isBacklogged && write();
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             close(); // nothing may follow a gap
             throw e;
         } finally {
@@ -83,7 +83,7 @@ final class Outbox {
         lock.lock();
         try {
             write();
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             close();
             throw e;
         } finally {

@@ -258,7 +258,7 @@ public final class Pipe implements NetworkLoop.Selectable {
             if (outbox.add(parts)) {
                 loop.execute(this::watch);
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             close(reason(e));
         }
     }
@@ -362,7 +362,7 @@ public final class Pipe implements NetworkLoop.Selectable {
                     try {
                         Step next = step.run();
                         loop.execute(() -> attempt(next));
-                    } catch (IOException | RuntimeException | Error e) {
+                    } catch (Throwable e) {
                         close(reason(e));
                     }
                 });
@@ -373,7 +373,7 @@ public final class Pipe implements NetworkLoop.Selectable {
             if (!isClosed) {
                 step.run();
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             fail(e);
         }
     }

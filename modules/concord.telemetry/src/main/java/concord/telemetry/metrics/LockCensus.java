@@ -1,7 +1,5 @@
 package concord.telemetry.metrics;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.Change;
 import concord.core.Changes;
@@ -14,31 +12,28 @@ import concord.core.Store;
 import concord.core.Watch;
 import concord.core.Watcher;
 import concord.core.facade.StoreFacade;
-import concord.core.hold.Group;
-import concord.core.hold.Places;
-import concord.core.hold.Position;
+import concord.core.hold.Layout;
+import concord.core.hold.Layout.Ranked;
 import concord.core.recipe.Claim.Kind;
 import concord.core.recipe.LockMonitor;
 import concord.core.recipe.LockObserver;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 
 /// Counts the holders and waiters in the store, whoever has put their keys. It reads this member's
 /// keys and history at each scrape, so that a write pays nothing for it.
 final class LockCensus {
 
-    private static final List<String> ROOTS =
-            List.of(
-                    Kind.LOCK.prefix(),
-                    Kind.ELECTION.prefix(),
-                    Kind.WRITE_LOCK.prefix(),
-                    Group.ROOT);
+    /// The kinds whose expiry is a lost hold. ShedLock lets the key of a finished job expire.
+    private static final Set<Layout> EXPIRING =
+            EnumSet.complementOf(EnumSet.of(Layout.SHEDLOCK, Layout.MEMBER));
 
     private record Labels(String kind, String name) {}
 
@@ -109,7 +104,7 @@ final class LockCensus {
     private void update() {
         try {
             long revision = counted;
-            List<Page> pages = ROOTS.stream().map(it -> store.list(keys(it))).toList();
+            List<Page> pages = Layout.ROOTS.stream().map(it -> store.list(keys(it))).toList();
             for (Series series : all.values()) {
                 series.holders = 0;
                 series.waiters = 0;
@@ -130,18 +125,13 @@ final class LockCensus {
 
     @GuardedBy("lock")
     private void count(Page page) {
-        for (var queue :
-                page.entries().stream().collect(groupingBy(LockCensus::queueOf)).entrySet()) {
-            var places =
-                    Places.of(
-                            queue.getKey(),
-                            new Page(queue.getValue(), Optional.empty(), page.revision()));
-            for (Entry entry : queue.getValue()) {
-                Optional<Series> series = seriesOf(entry);
-                if (series.isPresent() && holds(entry, places)) {
-                    series.get().holders++;
-                } else if (series.isPresent()) {
-                    series.get().waiters++;
+        for (Ranked place : Layout.rank(page.entries())) {
+            if (place.layout() != Layout.MEMBER) {
+                Series series = seriesOf(place);
+                if (place.ahead() == 0) {
+                    series.holders++;
+                } else {
+                    series.waiters++;
                 }
             }
         }
@@ -168,61 +158,25 @@ final class LockCensus {
 
     @GuardedBy("lock")
     private void countExpiry(Entry gone) {
-        Optional<Series> series = seriesOf(gone);
-        if (series.isPresent() && wasHolding(gone, counted - 1)) {
-            series.get().expiries++;
+        Optional<Layout> layout = Layout.of(gone).filter(EXPIRING::contains);
+        if (layout.isPresent() && wasFirst(layout.get(), gone)) {
+            seriesOf(new Ranked(layout.get(), gone, 0)).expiries++;
         }
     }
 
-    private boolean wasHolding(Entry gone, long revision) {
-        String queue = queueOf(gone);
-        if (queue.startsWith(Group.ROOT)) {
+    @GuardedBy("lock")
+    private boolean wasFirst(Layout layout, Entry gone) {
+        if (layout == Layout.PARTITION) {
             return true;
         }
-        Page before = store.list(keys(queue).at(revision));
-        // A read hides a key whose time is over, even before it is removed.
-        List<Entry> keys = Stream.concat(before.entries().stream(), Stream.of(gone)).toList();
-        return holds(gone, Places.of(queue, new Page(keys, Optional.empty(), revision)));
+        Page before = store.list(keys(Layout.queueOf(gone.key())).at(counted - 1));
+        return layout.ahead(gone, before.entries()).findAny().isEmpty();
     }
 
-    private static String queueOf(Entry entry) {
-        String key = entry.key().text().orElse("");
-        return key.substring(0, key.lastIndexOf('/') + 1);
-    }
-
-    private static boolean holds(Entry entry, Places queue) {
-        boolean reads = kindOf(entry) == Kind.READ_LOCK;
-        var position =
-                new Position(
-                        entry.key(), entry.createRevision(), it -> !reads || it.endsWith("w"), 1);
-        return queueOf(entry).startsWith(Group.ROOT)
-                || queue.turnOf(position) == Places.Turn.GRANTED;
-    }
-
-    private static Kind kindOf(Entry entry) {
-        String key = entry.key().toString();
-        if (key.startsWith(Kind.WRITE_LOCK.prefix())) {
-            return key.endsWith("w") ? Kind.WRITE_LOCK : Kind.READ_LOCK;
-        }
-        return key.startsWith(Kind.ELECTION.prefix()) ? Kind.ELECTION : Kind.LOCK;
-    }
-
-    /// Returns empty for a key that is no holder or waiter.
     @GuardedBy("lock")
-    private Optional<Series> seriesOf(Entry entry) {
-        String queue = queueOf(entry);
-        String root = queue.substring(0, queue.indexOf('/') + 1);
-        boolean isPartition = root.equals(Group.ROOT);
-        if (!ROOTS.contains(root)
-                || queue.equals(root)
-                || (isPartition
-                        && entry.key().toString().startsWith(Group.MEMBER, queue.length()))) {
-            return Optional.empty();
-        }
-        Kind kind = kindOf(entry);
-        String name =
-                names.groupOf(kind, queue.substring(root.length(), queue.length() - 1)).name();
-        var labels = new Labels(isPartition ? "partition" : kind.toString(), name);
-        return Optional.of(all.computeIfAbsent(labels, first -> new Series()));
+    private Series seriesOf(Ranked place) {
+        Kind kind = Kind.valueOf(place.layout().name());
+        var labels = new Labels(kind.toString(), names.groupOf(kind, place.name()).name());
+        return all.computeIfAbsent(labels, _ -> new Series());
     }
 }

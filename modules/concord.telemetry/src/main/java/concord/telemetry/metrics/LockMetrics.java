@@ -2,7 +2,9 @@ package concord.telemetry.metrics;
 
 import static concord.telemetry.metrics.Histograms.seconds;
 
+import concord.core.Store;
 import concord.core.recipe.Claim;
+import concord.core.recipe.LockMonitor;
 import concord.core.recipe.LockObserver;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Histogram;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// Measures the locks that the application takes through its embedded member.
 final class LockMetrics implements LockObserver {
@@ -34,9 +37,18 @@ final class LockMetrics implements LockObserver {
 
     private final Map<Group, Series> byGroup = new ConcurrentHashMap<>();
 
+    private volatile @Nullable LockMonitor monitor;
+
     /// One group exists from the start, so that a member without locks shows zeros.
     LockMetrics() {
         byGroup.put(new Group(Claim.Kind.LOCK, Group.OTHER), new Series());
+    }
+
+    /// Begins to measure the locks of a store.
+    void observe(Store store) {
+        LockMonitor ofStore = LockMonitor.of(store);
+        ofStore.add(this);
+        monitor = ofStore;
     }
 
     private Series of(Group group) {
@@ -107,6 +119,25 @@ final class LockMetrics implements LockObserver {
             losses.add(series.losses.sum(), kind, name);
             waiters.add(series.waiters.get(), kind, name);
         });
-        return List.of(attempts.done(), waited.done(), held.done(), losses.done(), waiters.done());
+        return List.of(
+                attempts.done(),
+                waited.done(),
+                held.done(),
+                losses.done(),
+                waiters.done(),
+                problems());
+    }
+
+    private MetricFamilySamples problems() {
+        Family problems =
+                Family.gauge(
+                        "concord_lock_problems",
+                        "Elections and groups of partitions from which this process stays out.",
+                        "kind");
+        LockMonitor known = monitor;
+        for (Claim.Kind kind : List.of(Claim.Kind.ELECTION, Claim.Kind.PARTITION)) {
+            problems.add(known == null ? 0 : known.problems(kind).size(), kind.toString());
+        }
+        return problems.done();
     }
 }

@@ -2,7 +2,6 @@ package concord.telemetry.metrics;
 
 import concord.core.Concord;
 import concord.core.Settings;
-import concord.core.recipe.LockMonitor;
 import concord.core.spi.Certificates;
 import concord.core.spi.Event;
 import concord.core.spi.Observer;
@@ -133,7 +132,7 @@ final class Metrics implements Observer, OperatorPage {
     public void serving(Concord concord) {
         member = concord;
         census = new LockCensus(concord.store(), concord.status().revision());
-        LockMonitor.of(concord.store()).add(locks);
+        locks.observe(concord.store());
     }
 
     @Override

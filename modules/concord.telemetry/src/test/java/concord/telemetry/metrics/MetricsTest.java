@@ -143,6 +143,8 @@ class MetricsTest {
                         "rwlocks/job/1r",
                         "rwlocks/job/2r",
                         "rwlocks/job/3w",
+                        "semaphores/job/a",
+                        "shedlock/job",
                         "partitions/job/0",
                         "partitions/job/member-1")) {
             store.put(key, "", Lifetime.ttl(Duration.ofHours(1)));
@@ -153,6 +155,8 @@ class MetricsTest {
         assertEquals(2, value("concord_lock_holders{kind=\"read-lock\",name=\"job\",}"));
         assertEquals(1, value("concord_lock_queued{kind=\"write-lock\",name=\"job\",}"));
         assertEquals(1, value("concord_lock_holders{kind=\"partition\",name=\"job\",}"));
+        assertEquals(1, value("concord_lock_holders{kind=\"semaphore\",name=\"job\",}"));
+        assertEquals(1, value("concord_lock_holders{kind=\"shedlock\",name=\"job\",}"));
         assertFalse(scrape(metrics).contains("kv.list"), "a scrape is no operation");
 
         // A waiter expires, a holder releases, and the next holder expires.
@@ -164,6 +168,22 @@ class MetricsTest {
         awaitValue("concord_lock_expiries_total" + job, 1);
         assertEquals(0, value("concord_lock_queued" + job));
         assertEquals(1, value("concord_lock_expiries_total" + job));
+    }
+
+    @Test
+    void anInstanceWhoseWorkFailsIsCounted() throws Exception {
+        String problems = "concord_lock_problems{kind=\"election\",}";
+        assertEquals(0, value(problems));
+        try (var candidacy =
+                concord.store()
+                        .election("boss", Duration.ofHours(1))
+                        .nominate("a", _ -> {}, () -> {})) {
+            candidacy.whileLeader(_ -> {
+                throw new IllegalStateException("expected by the test");
+            });
+            awaitValue(problems, 1);
+        }
+        assertEquals(0, value(problems));
     }
 
     /// The test's timeout ends the wait.

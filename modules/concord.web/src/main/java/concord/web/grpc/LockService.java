@@ -6,10 +6,10 @@ import concord.core.hold.Heartbeat;
 import concord.core.hold.Hold;
 import concord.core.hold.Holder;
 import concord.core.hold.Holds;
+import concord.core.hold.Layout;
 import concord.core.hold.Share;
 import concord.core.hold.Share.Owned;
 import concord.core.hold.WaitingRoom;
-import concord.core.recipe.Claim;
 import concord.proto.v1.AcquireRequest;
 import concord.proto.v1.AcquireResponse;
 import concord.proto.v1.GetHolderRequest;
@@ -71,8 +71,8 @@ final class LockService {
 
     private static String queue(String lock, String election) {
         return election.isEmpty()
-                ? Queues.prefix(Claim.Kind.LOCK, lock)
-                : Queues.prefix(Claim.Kind.ELECTION, election);
+                ? Queues.prefix(Layout.LOCK, lock)
+                : Queues.prefix(Layout.ELECTION, election);
     }
 
     private RenewResponse renew(Call call, HoldsRequest request) {

@@ -34,7 +34,7 @@ final class Upload<R> implements AutoCloseable {
                         .start(() -> {
                             try {
                                 result.complete(work.apply(new Pieces()));
-                            } catch (RuntimeException | Error e) {
+                            } catch (Throwable e) {
                                 result.completeExceptionally(e);
                             }
                         });

@@ -3,8 +3,8 @@ package concord.web.http;
 import concord.core.ConcordException;
 import concord.core.Settings;
 import concord.core.file.OpenFiles;
+import concord.core.hold.Layout;
 import concord.core.hold.WaitingRoom;
-import concord.core.recipe.Claim;
 import concord.core.spi.Surroundings;
 import concord.web.http.connection.ConnectionLimiter;
 
@@ -27,10 +27,10 @@ public final class Queues {
     /// Returns the prefix of a queue's keys.
     ///
     /// @throws ConcordException.InvalidRequest if the name is empty
-    public static String prefix(Claim.Kind kind, String name) {
+    public static String prefix(Layout kind, String name) {
         if (name.isEmpty()) {
             throw new ConcordException.InvalidRequest("give the name of a lock or an election");
         }
-        return kind.prefix() + name + "/";
+        return kind.queue(name);
     }
 }

@@ -286,7 +286,7 @@ public final class Routes {
         } catch (RequestException e) {
             // The body is malformed or too large, so the start of the next request is unknown.
             return unrouted.failure(e.status(), e.getMessage()).answer(writes).asLast();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             logBug(request, e);
             return Failure.internal().answer(writes);
         }

@@ -84,7 +84,7 @@ public final class Leftovers {
     public List<String> ofHolders() {
         return all(Holder.KEY_WATCH)
                 .filter(it ->
-                        Peek.find(it, "current")
+                        Peek.find(it, "watcher")
                                 .filter(watch -> Peek.find(watch, "end").isEmpty())
                                 .isPresent())
                 .filter(it ->

@@ -34,7 +34,7 @@ public final class Peek {
     /// Empty if the field is null.
     static Optional<Object> find(Object owner, String name) {
         try {
-            Field field = owner.getClass().getDeclaredField(name);
+            Field field = field(owner.getClass(), name);
             field.setAccessible(true);
             return Optional.ofNullable(field.get(owner));
         } catch (ReflectiveOperationException e) {
@@ -45,6 +45,17 @@ public final class Peek {
                             + name
                             + ", which does not exist; update its check",
                     e);
+        }
+    }
+
+    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+        try {
+            return type.getDeclaredField(name);
+        } catch (NoSuchFieldException e) {
+            if (type.getSuperclass() == null) {
+                throw e;
+            }
+            return field(type.getSuperclass(), name);
         }
     }
 }

@@ -127,7 +127,7 @@ public enum Bug {
             case BLIND_JOIN ->
                     atCall(
                             weaver,
-                            CORE + "recipe/QueueEntry.isGrantedOnArrival",
+                            CORE + "recipe/KeptPlace.isGrantedOnArrival",
                             "turnOf",
                             (code, call) -> {
                                 ClassDesc turn = call.typeSymbol().returnType();
@@ -236,7 +236,7 @@ public enum Bug {
                                             ? code -> code.iconst_1().isub().with(it)
                                             : null);
             case LEASE_FROM_REPLY -> {
-                ClassDesc stopwatch = ClassDesc.ofInternalName(CORE + "recipe/Stopwatch");
+                ClassDesc stopwatch = ClassDesc.ofInternalName(CORE + "hold/Stopwatch");
                 weaver.in(
                         CORE + "recipe/KeptLease",
                         (method, it) ->
@@ -254,7 +254,7 @@ public enum Bug {
             case NESTED_NAMES ->
                     atCall(
                             weaver,
-                            CORE + "hold/Places.add",
+                            CORE + "hold/QueueCopy.add",
                             "belongsTo",
                             (code, _) -> code.pop2().iconst_1());
             case SKIPPED_REVISION ->
@@ -296,10 +296,10 @@ public enum Bug {
             }
             case WATCHED_NESTED_NAMES -> {
                 // Only a copy that is still being listed has a negative revision.
-                ClassDesc places = ClassDesc.ofInternalName(CORE + "hold/Places");
+                ClassDesc places = ClassDesc.ofInternalName(CORE + "hold/QueueCopy");
                 atCall(
                         weaver,
-                        CORE + "hold/Places.add",
+                        CORE + "hold/QueueCopy.add",
                         "belongsTo",
                         (code, call) ->
                                 code.with(call)
@@ -345,7 +345,7 @@ public enum Bug {
                     atCall(
                             weaver,
                             CORE + "recipe/Ownerships.follow",
-                            "isDone",
+                            "hasEnded",
                             (code, _) -> code.pop().iconst_1());
             case IMPATIENT_READ ->
                     atCall(

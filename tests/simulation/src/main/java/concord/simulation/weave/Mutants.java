@@ -62,11 +62,11 @@ public record Mutants(SortedMap<Integer, Mutant> byNumber) {
                             RAFT + "identity/",
                             "Challengers Claim Decision StartInquiry StaleCopyDetector"),
                     Map.entry(RAFT + "membership/members/", "ClockSync"),
-                    Map.entry(CORE + "hold/", "Places"),
+                    Map.entry(CORE + "hold/", "Mirror Place QueueCopy QueueMirror"),
                     Map.entry(CORE + "machine/", "Deadlines Expiry Leases Sessions"),
                     Map.entry(
                             CORE + "recipe/",
-                            "FencedLock ForeignStore KeptLease KeyWatch OwnStore QueueEntry QueueReader ReaderStep Revocation SharedPlaces Updates Waiters WaiterStep"),
+                            "FencedLock ForeignStore KeptLease KeptPlace KeyWatch OwnStore Revocation SharedQueue Updates Waiters WaiterStep"),
                     Map.entry(
                             SERVER,
                             "CommitHooks ConfigurationHooks DirectLog HistoryHooks MemberHooks UpdaterHooks VoteHooks"),

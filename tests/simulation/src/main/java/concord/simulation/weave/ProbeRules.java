@@ -103,7 +103,7 @@ record ProbeRules(Weaver weaver) {
         weaver.afterWithResult(CORE + "watch/Subscription.passed", hooks + "passes");
         weaver.after(CORE + "recipe/KeptLease.<init>", hooks + "keeps");
         weaver.afterWithResult(CORE + "recipe/KeptLease.isHeld", hooks + "saysHeld");
-        weaver.after(CORE + "hold/Places.apply", hooks + "copiesQueue");
+        weaver.after(CORE + "hold/QueueCopy.apply", hooks + "copiesQueue");
         for (Holder holder : Holder.values()) {
             weaver.after(holder.type() + ".<init>", hooks + "creates");
         }

@@ -189,7 +189,7 @@ final class ProgramRules {
                         "getRaftConf");
         weaver.in(
                 RAFT
-                        + ".*|concord/core/(recipe|store|watch)/.*|"
+                        + ".*|concord/core/(hold|recipe|store|watch)/.*|"
                         + CLIENT
                         + ".*|"
                         + RATIS

@@ -1,7 +1,5 @@
 package concord.system.server;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
@@ -23,6 +21,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -32,40 +33,63 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/// The four ways to take the lock `job`.
+/// The ways to take a lock. Each waits for as long as its TTL.
 enum LockProtocol {
     JAVA {
         @Override
-        Grant acquire(Member at) throws IOException {
-            Lock.Held held =
-                    new Lock(at.concord.store(), "job", TTL)
-                            .acquire(TTL)
-                            .orElseThrow(() -> new IOException("not granted"));
-            return new Grant(held.token(), held::isHeld, held);
+        Grant acquire(Member at, String name, Duration ttl) throws IOException {
+            return ofRecipe(at.concord.store(), name, ttl);
+        }
+    },
+    /// Through an application's own implementation of `Store`.
+    WRAPPED {
+        @Override
+        Grant acquire(Member at, String name, Duration ttl) throws IOException {
+            InvocationHandler forwards =
+                    (_, method, arguments) -> {
+                        try {
+                            return method.invoke(at.concord.store(), arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getTargetException();
+                        }
+                    };
+            Object wrapper =
+                    Proxy.newProxyInstance(
+                            Store.class.getClassLoader(), new Class<?>[] {Store.class}, forwards);
+            return ofRecipe((Store) wrapper, name, ttl);
         }
     },
     HTTP {
         @Override
-        Grant acquire(Member at) throws IOException, InterruptedException {
+        Grant acquire(Member at, String name, Duration ttl)
+                throws IOException, InterruptedException {
             long sent = System.nanoTime();
-            JsonNode grant = at.post("/locks/job", "{\"ttl\": 3, \"wait\": 3}");
+            JsonNode grant =
+                    at.post(
+                            "/locks/" + name,
+                            "{\"ttl\": %d, \"wait\": %<d}".formatted(ttl.toSeconds()),
+                            ttl);
             return new Grant(
                     grant.path("token").asLong(),
                     until(sent, grant.path("valid_for_ms").asLong()),
-                    () -> at.post("/holds/release", "{\"holds\": [" + grant.path("hold") + "]}"));
+                    () ->
+                            at.post(
+                                    "/holds/release",
+                                    "{\"holds\": [" + grant.path("hold") + "]}",
+                                    ttl));
         }
     },
     GRPC {
         @Override
-        Grant acquire(Member at) {
+        Grant acquire(Member at, String name, Duration ttl) {
             long sent = System.nanoTime();
-            var locks = LocksGrpc.newBlockingStub(at.grpc).withDeadlineAfter(10, SECONDS);
+            var locks = LocksGrpc.newBlockingStub(at.grpc).withDeadlineAfter(ttl.plusSeconds(7));
             AcquireResponse grant =
                     locks.acquire(
                             AcquireRequest.newBuilder()
-                                    .setLock("job")
-                                    .setTtlMillis(TTL.toMillis())
-                                    .setWaitMillis(TTL.toMillis())
+                                    .setLock(name)
+                                    .setTtlMillis(ttl.toMillis())
+                                    .setWaitMillis(ttl.toMillis())
                                     .build());
             HoldsRequest hold = HoldsRequest.newBuilder().addHolds(grant.getHold()).build();
             return new Grant(
@@ -78,40 +102,48 @@ enum LockProtocol {
     },
     ETCD {
         @Override
-        Grant acquire(Member at) throws IOException {
+        Grant acquire(Member at, String name, Duration ttl) throws IOException {
             long sent = System.nanoTime();
             Store store = at.concord.store();
-            long lease = store.leases().grant(TTL).id();
-            Field name =
+            long lease = store.leases().grant(ttl).id();
+            Field queue =
                     Field.newBuilder()
-                            .addLengthDelimited(ByteString.copyFromUtf8("locks/job"))
+                            .addLengthDelimited(ByteString.copyFromUtf8("locks/" + name))
                             .build();
             UnknownFieldSet request =
                     UnknownFieldSet.newBuilder()
-                            .addField(1, name)
+                            .addField(1, queue)
                             .addField(2, Field.newBuilder().addVarint(lease).build())
                             .build();
-            Field key = at.callEtcd("Lock", request).getField(2);
+            Field key = at.callEtcd("Lock", request, ttl).getField(2);
             long token =
                     store.get(Key.of(key.getLengthDelimitedList().getFirst().toByteArray()))
                             .orElseThrow(() -> new IOException("expired"))
                             .createRevision();
             return new Grant(
                     token,
-                    until(sent, TTL.toMillis() * 99 / 100),
+                    until(sent, ttl.toMillis() * 99 / 100),
                     () ->
                             at.callEtcd(
                                     "Unlock",
-                                    UnknownFieldSet.newBuilder().addField(1, key).build()));
+                                    UnknownFieldSet.newBuilder().addField(1, key).build(),
+                                    ttl));
         }
     };
 
-    private static final Duration TTL = Duration.ofSeconds(3);
-
     /// @throws IOException if it gets no lock, unless the protocol has an exception of its own
-    abstract Grant acquire(Member at) throws IOException, InterruptedException;
+    abstract Grant acquire(Member at, String name, Duration ttl)
+            throws IOException, InterruptedException;
 
     record Grant(long token, BooleanSupplier isValid, AutoCloseable release) {}
+
+    private static Grant ofRecipe(Store store, String name, Duration ttl) throws IOException {
+        Lock.Held held =
+                new Lock(store, name, ttl)
+                        .acquire(ttl)
+                        .orElseThrow(() -> new IOException("not granted"));
+        return new Grant(held.token(), held::isHeld, held);
+    }
 
     private static BooleanSupplier until(long sentNanos, long millis) {
         return () -> System.nanoTime() - sentNanos < millis * 1_000_000;
@@ -138,11 +170,12 @@ enum LockProtocol {
                     .build();
         }
 
-        JsonNode post(String path, String body) throws IOException, InterruptedException {
+        JsonNode post(String path, String body, Duration wait)
+                throws IOException, InterruptedException {
             HttpRequest request =
                     HttpRequest.newBuilder(api.resolve("/api/v1" + path))
                             .header("Content-Type", "application/json")
-                            .timeout(Duration.ofSeconds(10))
+                            .timeout(wait.plusSeconds(7))
                             .POST(BodyPublishers.ofString(body))
                             .build();
             var response = http.send(request, BodyHandlers.ofString());
@@ -152,7 +185,7 @@ enum LockProtocol {
             return Value.json(response.body()).json().path("data");
         }
 
-        UnknownFieldSet callEtcd(String name, UnknownFieldSet request) {
+        UnknownFieldSet callEtcd(String name, UnknownFieldSet request, Duration timeout) {
             var any = ProtoUtils.marshaller(Empty.getDefaultInstance());
             MethodDescriptor<Empty, Empty> method =
                     MethodDescriptor.newBuilder(any, any)
@@ -162,7 +195,7 @@ enum LockProtocol {
             return ClientCalls.blockingUnaryCall(
                             etcd,
                             method,
-                            CallOptions.DEFAULT.withDeadlineAfter(TTL.toSeconds(), SECONDS),
+                            CallOptions.DEFAULT.withDeadlineAfter(timeout),
                             Empty.newBuilder().setUnknownFields(request).build())
                     .getUnknownFields();
         }

@@ -10,6 +10,7 @@ import concord.testkit.TestCluster;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -101,7 +102,9 @@ class OneLockIT {
         Random random = new Random(protocol.name().hashCode());
         while (!isOver) {
             try {
-                LockProtocol.Grant grant = protocol.acquire(members.get(random.nextInt(3)));
+                LockProtocol.Grant grant =
+                        protocol.acquire(
+                                members.get(random.nextInt(3)), "job", Duration.ofSeconds(3));
                 if (grant.isValid().getAsBoolean()) {
                     work(protocol, grant);
                 }

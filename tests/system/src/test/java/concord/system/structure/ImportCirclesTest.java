@@ -63,7 +63,8 @@ class ImportCirclesTest {
                         names(
                                 "core.Store core.recipe.Election core.recipe.LiveConfig",
                                 "core.recipe.Lock core.recipe.Partitions core.recipe.Registration",
-                                "core.hold.Holder core.facade.DeletionInParts"),
+                                "core.hold.Background core.hold.BackgroundMirror core.hold.Holder",
+                                "core.facade.DeletionInParts core.facade.LeasesFacade"),
                         // A public type and its hidden forms.
                         names("core.ConcordException core.value.FailureDetail"),
                         names("core.Key core.value.StoredKey"),

@@ -1,6 +1,6 @@
 // Requests for one key. Browsers and proxies rewrite paths such as `a/../b`, and `a/ttl` names
 // another route, so only plain keys go into a path. Others go into a query or a transaction.
-import {ask, call, del, failure, get, post, put} from './http.js';
+import {call, del, failure, get, post, put} from './http.js';
 import {watch} from './watch.js';
 
 export const isPlain = key =>
@@ -51,18 +51,6 @@ const metadata = (key, query) => get('/kv', {prefix: key, limit: 1, keys_only: t
 export async function timeLeft(key) {
   const [entry] = (await call(metadata(key, {with_ttl: true}))).entries;
   return entry?.key === key ? entry.ttl : undefined;
-}
-
-/** The entries of those keys that exist, in as many requests as batch.max requires. */
-export async function readAll(keys, signal) {
-  try {
-    const found = keys.length ? await call(ask('/kv/bulk/get', {keys}), signal) : {};
-    return Object.entries(found).flatMap(([key, entry]) => (entry.error ? [] : {...entry, key}));
-  } catch (error) {
-    if (error.code !== 'BATCH_TOO_LARGE') throw error;
-    const halves = [keys.slice(0, keys.length / 2), keys.slice(keys.length / 2)];
-    return (await Promise.all(halves.map(half => readAll(half, signal)))).flat();
-  }
 }
 
 /** Up to `limit` versions, from `entry` back to its creation or to the end of the history. */

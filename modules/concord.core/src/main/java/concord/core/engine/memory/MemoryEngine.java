@@ -91,7 +91,7 @@ public final class MemoryEngine implements Engine {
                     machine.commandFormat(),
                     List.of(proposal));
             index = next;
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             String why = "an entry could not be applied (" + e + "): please report it";
             stop(why, e);
             proposal.fail(new ConcordException.Unavailable(why, e).withOutcome(UNKNOWN));

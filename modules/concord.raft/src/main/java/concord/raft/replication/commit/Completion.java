@@ -50,7 +50,7 @@ final class Completion {
     static void applied(Proposal proposal) {
         try {
             proposal.complete();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             proposal.fail(
                     new ConcordException.Internal("the result of the write could not be built", e));
         }

@@ -119,7 +119,7 @@ public final class Router implements AutoCloseable {
                             () -> {
                                 try {
                                     task.run();
-                                } catch (RuntimeException | Error e) {
+                                } catch (Throwable e) {
                                     LOG.log(System.Logger.Level.ERROR, "routing failed", e);
                                 }
                             },

@@ -131,7 +131,7 @@ public final class SoloWriter implements GroupCommitter.DirectConnection, Closea
                     var _ = offer(applier, () -> applyHandedOver(entry));
                 }
             }
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             machine.notifyLogFailed(e, null);
         } finally {
             lock.unlock();

@@ -276,7 +276,7 @@ final class GrpcStream implements LiveStream, HelidonCall.Host {
         } catch (ConnectionLostException e) {
             gone = true;
             return Call.cancelled();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             // Report the reason for the abort, not the exception it caused in the handler.
             Refusal end = call.end();
             return end != null ? end : refusal(e);

@@ -172,7 +172,7 @@ final class UnaryFastPath implements Bypass {
                                 id),
                         BufferData.create(data));
                 begun.streamState(); // lets the connection forget it
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 // An observer has thrown, perhaps. The client must not wait for ever.
                 out.writeNow(
                         BufferData.create(
