@@ -33,6 +33,16 @@ tests:
         eval_time: 20m
         exp_samples: [{labels: "{}", value: 9}]
 
+  - name: a problem of the work warns once it has lasted, even if it comes and goes
+    interval: 1m
+    input_series:
+      - {series: 'concord_lock_problems{instance="once", kind="partition"}', values: 0 1 0+0x20}
+      - {series: 'concord_lock_problems{instance="often", kind="partition"}', values: 1 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="ConcordWorkProblem", alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{instance="often"}', value: 1}]
+
   - name: a lost lock warns for ten minutes, even if it is the first sample of its name
     interval: 1m
     input_series:

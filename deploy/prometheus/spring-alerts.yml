@@ -93,6 +93,17 @@ groups:
           description: "It tries again every half minute. Its log says why."
           runbook_url: docs/runbook.md#concordbackupfails
 
+      # Work that fails slowly has a problem only now and then.
+      - alert: ConcordWorkProblem
+        expr: max_over_time(concord_lock_problems[5m]) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot do the work of its {{ $labels.kind }}"
+          description: "The work keeps failing, gets no thread or hangs, or the store refuses the instance."
+          runbook_url: docs/runbook.md#concordworkproblem
+
       # The second part covers a name whose first scrape already shows a loss.
       - alert: ConcordLockLost
         expr: increase(concord_lock_losses_total[10m]) > 0 or (concord_lock_losses_total > 0 unless last_over_time(concord_lock_losses_total[1d] offset 10m))

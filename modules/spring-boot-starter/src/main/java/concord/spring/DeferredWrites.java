@@ -164,6 +164,9 @@ final class DeferredWrites {
             Objects.requireNonNull(batch.writes.get(key)).run();
         } catch (RuntimeException e) {
             batch.failures.put(key, e);
+        } catch (Throwable e) {
+            batch.failures.put(
+                    key, new ConcordException.Internal("a write of the cache failed", e));
         }
     }
 

@@ -1,7 +1,6 @@
 package concord.spring;
 
 import static java.lang.System.Logger.Level.INFO;
-import static java.lang.System.Logger.Level.WARNING;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.Store;
@@ -9,14 +8,11 @@ import concord.core.recipe.Candidacy;
 import concord.core.recipe.Claim;
 import concord.core.recipe.Election;
 import concord.core.recipe.LeaderWork;
-import concord.core.value.Unquoted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /// This instance's part in the election of one leader among the application's instances.
 ///
@@ -53,46 +49,43 @@ public final class Leader {
 
     private static final System.Logger LOG = System.getLogger("concord");
 
-    /// The pause after a work has thrown. Without it, a work that always fails at once would cause
-    /// one election after another.
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
-
     /// Is called when a leadership begins and when it ends, on one thread.
     interface Listener {
         void changed(Leader leader, boolean leads);
     }
+
+    final Participation participation;
 
     private final Store store;
     private final String role;
     private final Duration ttl;
     private final Listener listener;
 
-    @GuardedBy("lock")
+    @GuardedBy("this")
     private final List<LeaderWork> works = new ArrayList<>();
 
-    /// Is also held to start a work, and to change a volatile field.
-    private final ReentrantLock lock = new ReentrantLock();
+    /// Whether the context runs, and the application needs a leader.
+    @GuardedBy("this")
+    private boolean isRunning;
 
-    /// Lets only one thread at a time close a candidacy, since a second close would interrupt the
-    /// resignation that the first has begun.
-    private final ReentrantLock closing = new ReentrantLock();
+    @GuardedBy("this")
+    private boolean isReady = true;
 
-    /// The threads in [#runIfLeader], which can outlast a stop of the context.
-    @GuardedBy("lock")
-    private final List<Thread> workers = new ArrayList<>();
+    /// The last candidacy, which may have left.
+    @GuardedBy("this")
+    private Optional<Candidacy> candidacy = Optional.empty();
 
-    private volatile boolean joined;
-    private volatile boolean ready = true;
-    private volatile @Nullable Candidacy candidacy;
-
-    @GuardedBy("lock")
-    private OptionalLong announced = OptionalLong.empty();
-
-    Leader(Store store, String role, Duration ttl, Listener listener) {
+    /// @param check throws if this instance must not campaign
+    Leader(Store store, String role, Duration ttl, Listener listener, Runnable check) {
+        this.participation = new Participation(Claim.Kind.ELECTION, check, this::nominate);
         this.store = store;
         this.role = role;
         this.ttl = ttl;
         this.listener = listener;
+    }
+
+    private synchronized Optional<Candidacy> candidacy() {
+        return candidacy;
     }
 
     /// Returns the name of the election.
@@ -115,8 +108,7 @@ public final class Leader {
     /// that of every previous leader unless the store has lost its data: see
     /// [concord.core.recipe.Lock].
     public OptionalLong token() {
-        Candidacy current = candidacy;
-        return current == null || !ready ? OptionalLong.empty() : current.token();
+        return candidacy().map(Candidacy::token).orElse(OptionalLong.empty());
     }
 
     /// Reads the leader's identity, `PID@HOST`, from the store. The leader can change right after
@@ -131,73 +123,36 @@ public final class Leader {
     ///
     /// @return whether the work was started
     public boolean runIfLeader(LeaderWork work) {
-        Candidacy current;
-        lock.lock();
-        try {
-            current = candidacy;
-            if (current == null || !ready) {
-                return false;
-            }
-            workers.add(Thread.currentThread());
-        } finally {
-            lock.unlock();
-        }
-        try {
-            return current.runIfLeader(work);
-        } finally {
-            lock.lock();
-            try {
-                workers.remove(Thread.currentThread());
-                campaignIfDue();
-            } finally {
-                lock.unlock();
-            }
-        }
+        return candidacy().map(it -> it.runIfLeader(work)).orElse(false);
     }
 
     /// Runs work during this and every later leadership, as [WhileLeader] does.
-    public void whileLeader(LeaderWork work) {
-        lock.lock();
-        try {
-            works.add(work);
-            announced.ifPresent(token -> start(work, token));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void whileLeader(LeaderWork work) {
+        works.add(work);
+        candidacy.ifPresent(it -> it.whileLeader(work));
     }
 
     /// Ends the current leadership, if any, and campaigns again behind the other instances.
     public void resign() {
-        Candidacy current = candidacy;
-        if (current != null) {
-            current.resign();
-        }
+        candidacy().ifPresent(Candidacy::resign);
     }
 
     /// Returns 1 while this instance leads, 0 while it only wants to lead, and otherwise NaN.
     double leading() {
-        return !joined ? Double.NaN : isLeader() ? 1 : 0;
+        boolean leads = isLeader();
+        synchronized (this) {
+            return !isRunning ? Double.NaN : leads ? 1 : 0;
+        }
     }
 
     /// Why this instance is out of the election although it wants to lead.
-    Optional<String> problem() {
-        lock.lock();
-        try {
-            if (joined && !ready) {
-                return Optional.of(
-                        "This instance does not accept traffic, and concord.leader.only-when-ready"
-                                + " is set. It campaigns once it is ready.");
-            } else if (joined && candidacy == null) {
-                return Optional.of(
-                        "The work on "
-                                + workers.stream().map(Thread::getName).toList()
-                                + " has outlasted a stop of the context. This instance stays out"
-                                + " of the election until the work has returned.");
-            }
-            return Optional.ofNullable(candidacy).flatMap(Candidacy::problem);
-        } finally {
-            lock.unlock();
+    synchronized Optional<String> problem() {
+        if (isRunning && !isReady) {
+            return Optional.of(
+                    "This instance does not accept traffic, and concord.leader.only-when-ready"
+                            + " is set. It campaigns once it is ready.");
         }
+        return participation.refusal().or(() -> candidacy.flatMap(Candidacy::problem));
     }
 
     /// Is not kept in a field, since a store may refuse elections that the application never uses.
@@ -205,112 +160,31 @@ public final class Leader {
         return new Election(store, role, ttl);
     }
 
-    /// Starts to campaign, unless it does already.
-    void join() {
-        update(() -> joined = true);
+    synchronized void setRunning(boolean runs) {
+        isRunning = runs;
+        participation.want(isRunning && isReady);
     }
 
-    /// Stops the work, announces that, and resigns.
-    void leave() {
-        update(() -> joined = false);
-        close(candidacy);
+    synchronized void setReady(boolean ready) {
+        isReady = ready;
+        participation.want(isRunning && isReady);
     }
 
-    /// Suspends or resumes the campaign. It does not wait for the work to stop, because the caller
-    /// may be that work, or have a probe's state to update.
-    void setReady(boolean isReady) {
-        update(() -> {
-            Candidacy current = candidacy;
-            if (ready && !isReady && current != null) {
-                Thread.ofVirtual().name("concord-resign " + role).start(() -> close(current));
-            }
-            ready = isReady;
-        });
-    }
-
-    private void close(@Nullable Candidacy current) {
-        closing.lock();
-        try {
-            if (current != null && current.equals(candidacy)) {
-                current.close();
-                update(() -> candidacy = null);
-            }
-        } finally {
-            closing.unlock();
-        }
-    }
-
-    private void update(Runnable change) {
-        lock.lock();
-        try {
-            change.run();
-            campaignIfDue();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /// A candidacy waits only for its own work, so a new one must not begin while work of the last
-    /// one runs.
-    @GuardedBy("lock")
-    private void campaignIfDue() {
-        if (joined && ready && candidacy == null && workers.isEmpty()) {
-            candidacy = election().nominate(Claim.thisProcess(), this::won, this::lost);
-        }
+    private synchronized Candidacy nominate() {
+        Candidacy next = election().nominate(Claim.thisProcess(), this::won, this::lost);
+        works.forEach(next::whileLeader);
+        candidacy = Optional.of(next);
+        return next;
     }
 
     private void won(long token) {
-        lock.lock(); // also waits until update() has set the candidacy
-        try {
-            announced = OptionalLong.of(token);
-            works.forEach(work -> start(work, token));
-        } finally {
-            lock.unlock();
-        }
+        var _ = candidacy(); // waits until nominate() has returned
         LOG.log(INFO, "This instance leads '" + role + "', with the fencing token " + token);
         listener.changed(this, true);
     }
 
     private void lost() {
-        lock.lock();
-        try {
-            announced = OptionalLong.empty();
-        } finally {
-            lock.unlock();
-        }
         LOG.log(INFO, "This instance has stopped leading '" + role + "'");
         listener.changed(this, false);
-    }
-
-    /// Starts a thread for a work of the leadership that has this token. If the thread starts so
-    /// late that the next leadership has begun, it does nothing: that leadership starts its own
-    /// thread.
-    private void start(LeaderWork work, long token) {
-        LeaderWork guarded =
-                current -> {
-                    if (current == token) {
-                        run(work, token);
-                    }
-                };
-        Thread.ofPlatform()
-                .daemon()
-                .name("concord-leader " + role)
-                .start(() -> runIfLeader(guarded));
-    }
-
-    private void run(LeaderWork work, long token) throws InterruptedException {
-        try {
-            work.run(token);
-        } catch (RuntimeException | Error e) {
-            if (token().equals(OptionalLong.of(token))) {
-                LOG.log(
-                        WARNING,
-                        "The leader's work failed, so this instance resigns.",
-                        Unquoted.ifConverting(e));
-                Thread.interrupted();
-                Thread.sleep(PAUSE_AFTER_FAILURE);
-                resign();
-            }
-        }
     }
 }

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -48,18 +49,27 @@ public class LeaderAutoConfiguration {
     public LeaderAutoConfiguration() {}
 
     @Bean
-    LeaderLifecycle concordLeaderLifecycle(
+    @Lazy
+    Scope concordScope(Store store, ObjectProvider<Concord> members, ApplicationContext context) {
+        return new Scope(store, context, () -> isShared(members, context.getEnvironment()));
+    }
+
+    @Bean
+    WorkLifecycle concordWorkLifecycle(
             Store store,
+            ObjectProvider<Scope> scope,
             ObjectProvider<Concord> members,
             Environment environment,
             Optional<Leader.Listener> events) {
         String role = role(environment);
+        String name = role.isBlank() ? UNNAMED : role;
         var leader =
                 new Leader(
                         store,
-                        role.isBlank() ? UNNAMED : role,
+                        name,
                         LocksAutoConfiguration.ttl(environment),
-                        events.orElse((it, leads) -> {}));
+                        events.orElse((it, leads) -> {}),
+                        () -> scope.getObject().claimElection(name));
         Runnable check =
                 () -> {
                     LockRefusal.check(store);
@@ -68,7 +78,7 @@ public class LeaderAutoConfiguration {
                     }
                 };
         var lifecycle =
-                new LeaderLifecycle(
+                new WorkLifecycle(
                         leader,
                         check,
                         MemberProperties.isOn(environment, "leader.only-when-ready"));
@@ -102,13 +112,8 @@ public class LeaderAutoConfiguration {
 
     @Bean
     @Lazy
-    Leader concordLeader(LeaderLifecycle lifecycle) {
+    Leader concordLeader(WorkLifecycle lifecycle) {
         return lifecycle.needed();
-    }
-
-    @Bean
-    PartitionsLifecycle concordPartitionsLifecycle() {
-        return new PartitionsLifecycle();
     }
 
     @Bean

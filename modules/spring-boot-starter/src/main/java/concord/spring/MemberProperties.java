@@ -46,6 +46,7 @@ final class MemberProperties {
                             "single-instance",
                             "serve",
                             "readiness",
+                            "scope",
                             "cache.allowed-classes",
                             "cache.owner",
                             "cache.ttl",

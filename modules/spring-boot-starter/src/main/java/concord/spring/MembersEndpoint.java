@@ -129,7 +129,7 @@ final class MembersEndpoint {
             throw new ConcordException.Forbidden(
                     "cannot tell whether there is a locks/" + token + ": " + refusal(unreadable));
         }
-        // The keys of one import have one token.
+        // The keys of one import have one token, and so have the partitions of one write.
         List<String> names = meant.stream().map(Claim::name).distinct().toList();
         if (names.size() > 1) {
             throw new ConcordException.ConditionFailed(

@@ -2,12 +2,14 @@ package concord.spring;
 
 import concord.core.Concord;
 import concord.core.Store;
+import concord.core.recipe.Claim;
 import concord.core.spi.Observer;
 import concord.spring.config.ConfigFollower;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.function.ToDoubleFunction;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -54,12 +56,29 @@ public class MetricsAutoConfiguration {
     }
 
     @Bean
-    @ConditionalOnBean(LeaderLifecycle.class)
-    MeterBinder concordLeaderGauge(LeaderLifecycle lifecycle) {
+    @ConditionalOnBean(WorkLifecycle.class)
+    MeterBinder concordLeaderGauge(WorkLifecycle lifecycle) {
         return Gauge.builder("concord.election.leading", lifecycle.leader(), Leader::leading)
                         .description("1 while this instance leads the application's election.")
                         .tag("election", lifecycle.leader().role())
                 ::register;
+    }
+
+    @Bean
+    @ConditionalOnBean(WorkLifecycle.class)
+    MeterBinder concordProblemGauges(BeanFactory beans) {
+        return meters -> {
+            for (Claim.Kind kind : WorkProblems.KINDS) {
+                Gauge.builder(
+                                "concord.lock.problems",
+                                beans,
+                                it -> WorkProblems.of(it, kind).size())
+                        .description(
+                                "Elections and groups of partitions from which this instance stays out.")
+                        .tag("kind", kind.toString())
+                        .register(meters);
+            }
+        };
     }
 
     /// No bean depends on it, so it must be created even with `spring.main.lazy-initialization`.

@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanClassLoaderAware;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.Cache;
@@ -103,29 +100,7 @@ public final class StoreCacheManager
                         .bind(CacheSerializer.ALLOWED, Bindable.listOf(String.class))
                         .orElse(List.of());
         String given = environment.getProperty("concord.cache.owner", "");
-        owner =
-                !given.isBlank()
-                        ? given
-                        : Stream.concat(
-                                        Stream.of(nameOf(context)),
-                                        Stream.of(environment.getActiveProfiles()).sorted())
-                                .collect(Collectors.joining(","));
-    }
-
-    /// An application without a name is known by its main class.
-    private String nameOf(ApplicationContext context) {
-        String name = context.getEnvironment().getProperty("spring.application.name", "");
-        return !name.isBlank()
-                ? name
-                : Stream.of(context.getBeanDefinitionNames())
-                        .filter(it ->
-                                context.findAnnotationOnBean(
-                                                it, EnableAutoConfiguration.class, false)
-                                        != null)
-                        .flatMap(it -> Stream.ofNullable(context.getType(it, false)))
-                        .map(it -> ClassUtils.getUserClass(it).getName())
-                        .findFirst()
-                        .orElse(owner);
+        owner = !given.isBlank() ? given : Scope.applicationWithProfiles(context, owner);
     }
 
     /// Waits for the writes that event loops have asked for. Spring calls it.

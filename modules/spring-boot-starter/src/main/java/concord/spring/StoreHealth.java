@@ -4,6 +4,7 @@ import concord.core.Concord;
 import concord.core.Status;
 import concord.core.spi.StoreMemory;
 import concord.spring.config.ConfigFollower;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
@@ -17,14 +18,21 @@ record StoreHealth(boolean isUp, Map<String, Object> details) {
     private static final long LEAST_ROOM_BYTES = 2_048;
 
     /// Refused configuration leaves it up: every instance has the same, also after a restart. An
-    /// instance that is out of the election is up too, since it still serves requests.
+    /// instance that is out of an election or a group is up too, since it still serves requests.
     static StoreHealth of(BeanFactory beans) {
         ClusterView view = ClusterView.of(beans);
         Status status = view.status().get();
         Map<String, Object> details = ClusterView.details(status, view.quorum().get());
-        Optional.ofNullable(beans.getBeanProvider(LeaderLifecycle.class).getIfAvailable())
+        Optional.ofNullable(beans.getBeanProvider(WorkLifecycle.class).getIfAvailable())
                 .flatMap(it -> it.leader().problem())
                 .ifPresent(why -> details.put("notCampaigning", why));
+        List<String> problems =
+                WorkProblems.KINDS.stream()
+                        .flatMap(it -> WorkProblems.of(beans, it).stream())
+                        .toList();
+        if (!problems.isEmpty()) {
+            details.put("workProblems", problems);
+        }
         Optional.ofNullable(beans.getBeanProvider(Concord.class).getIfAvailable())
                 .map(Concord::alarms)
                 .filter(it -> !it.isEmpty())

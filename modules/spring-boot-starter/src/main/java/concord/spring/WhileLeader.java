@@ -23,7 +23,8 @@ import java.lang.annotation.Target;
 /// ```
 ///
 /// The method takes no parameter, or the fencing token as a `long`. If it throws, the instance
-/// resigns, so that the next one tries. If it returns, the instance goes on leading.
+/// resigns, so that the next one tries. If it returns, the instance goes on leading. It must do its
+/// work before it returns, so the start fails if it returns a `Mono`, a future or the like.
 ///
 /// Two runs never overlap in one instance: after a leadership has ended, the instance stays out of
 /// the election until the method has returned.

@@ -25,7 +25,8 @@ import java.lang.annotation.Target;
 /// ```
 ///
 /// The instance joins when the context starts, and leaves when it stops. The start fails if the
-/// other instances have another number of partitions. The TTL is `concord.locks.ttl`.
+/// other instances have another number of partitions, or if the method returns a `Mono`, a future
+/// or the like. The TTL is `concord.locks.ttl`.
 ///
 /// **A run can overlap with that of another instance,** as after a pause or an outage. See
 /// [concord.core.recipe.Partitions] for the rules.
@@ -36,8 +37,8 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface WhileOwner {
 
-    /// The name of the group, which may have placeholders. All methods and programs that use it
-    /// share its partitions.
+    /// The name of the group, which may have placeholders. It belongs to the application and the
+    /// profiles that have used it first. Others share it only if they set the same `concord.scope`.
     String group();
 
     /// The number of partitions, from 1 to 4096.

@@ -7,17 +7,23 @@ import concord.core.recipe.PartitionWork;
 import concord.core.recipe.Partitions;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
@@ -27,8 +33,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ReflectionUtils;
 
-/// Hands the [WhileLeader] methods of all beans to the [Leader], and the [WhileOwner] methods to
-/// the [PartitionsLifecycle].
+/// Hands the [WhileLeader] and [WhileOwner] methods of all beans to the [WorkLifecycle].
 final class WorkMethods implements BeanPostProcessor {
 
     private static final List<Class<? extends Annotation>> ANNOTATIONS =
@@ -68,19 +73,50 @@ final class WorkMethods implements BeanPostProcessor {
     }
 
     private void add(Object bean, Method method) {
+        refuseIfDeferred(method);
+        WorkLifecycle lifecycle = beans.getBean(WorkLifecycle.class);
         if (AnnotatedElementUtils.hasAnnotation(method, WhileLeader.class)) {
-            beans.getBean(Leader.class).whileLeader(leaderWork(bean, method));
+            lifecycle.whileLeader(leaderWork(bean, method));
         }
         WhileOwner owner = AnnotatedElementUtils.findMergedAnnotation(method, WhileOwner.class);
         if (owner != null) {
             Environment environment = beans.getBean(Environment.class);
+            String group = environment.resolveRequiredPlaceholders(owner.group());
             var partitions =
                     new Partitions(
                             beans.getBean(Store.class),
-                            environment.resolveRequiredPlaceholders(owner.group()),
+                            group,
                             owner.partitions(),
                             LocksAutoConfiguration.ttl(environment));
-            beans.getBean(PartitionsLifecycle.class).add(partitions, partitionWork(bean, method));
+            lifecycle.whileOwner(
+                    partitions,
+                    () -> beans.getBean(Scope.class).claimGroup(group),
+                    partitionWork(bean, method));
+        }
+    }
+
+    /// A result such as a `Mono` or a future stands for work that runs later, or on other threads.
+    /// Cancelling it does not tell when that work has ended, so it could outlast its hold. Each
+    /// library has its own such types, but all of them are abstract or are a `Future`.
+    private static void refuseIfDeferred(Method method) {
+        Class<?> type = method.getReturnType();
+        boolean isData =
+                type.isPrimitive()
+                        || BeanUtils.isSimpleProperty(type)
+                        || Collection.class.isAssignableFrom(type)
+                        || Map.class.isAssignableFrom(type);
+        boolean isDeferred =
+                Modifier.isAbstract(type.getModifiers())
+                        || type == Object.class
+                        || Stream.of(Future.class, Runnable.class, Flow.Publisher.class)
+                                .anyMatch(it -> it.isAssignableFrom(type));
+        if (isDeferred && !isData) {
+            throw new IllegalStateException(
+                    method
+                            + " is @WhileLeader or @WhileOwner, but its result may stand for work"
+                            + " that runs after it has returned. Return void, and wait for the work"
+                            + " inside the method, as with block(), blockLast() or runBlocking, which"
+                            + " cancel it at an interrupt");
         }
     }
 

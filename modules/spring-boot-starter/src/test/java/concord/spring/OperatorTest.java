@@ -146,7 +146,8 @@ class OperatorTest {
                 locks(context).stream()
                         .map(it -> it.get("name") + " " + it.get("neverExpires"))
                         .toList());
-        String refusal = "may not read all keys under elections/, locks/, rwlocks/, semaphores/";
+        String refusal =
+                "may not read all keys under elections/, locks/, rwlocks/, semaphores/, partitions/";
         assertTrue(String.valueOf(endpoint.members().get("problem")).endsWith(refusal));
         assertEquals(204, endpoint.revoke("locks", stock).getStatus());
         var refused = endpoint.revoke("locks", hidden);

@@ -290,7 +290,7 @@ public final class ConfigFollower implements SmartLifecycle {
         try {
             refresh.createRefreshScoped();
             apply(last, next, touched);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             undo(last, keys, touched);
             return Optional.of(new Objection(ConfigRefusal.reason(e), Stage.REFRESH));
         }
@@ -301,7 +301,7 @@ public final class ConfigFollower implements SmartLifecycle {
     private void undo(ConfigSource last, Set<String> keys, Set<String> touched) {
         try {
             apply(applied, last, touched);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             LOG.log(WARNING, "Not all beans are restored: " + ConfigRefusal.reason(e));
             refresh.doubt(keys);
         }
