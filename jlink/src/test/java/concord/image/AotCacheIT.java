@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,8 @@ class AotCacheIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("packaging")
     void theCacheMayBeMissing() throws IOException {
         Files.delete(cache());
 
@@ -124,6 +127,8 @@ class AotCacheIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("packaging")
     void theCacheMayBeCutShort() throws IOException {
         try (FileChannel file = FileChannel.open(cache(), StandardOpenOption.WRITE)) {
             file.truncate(file.size() / 2);
@@ -133,6 +138,8 @@ class AotCacheIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("packaging")
     void theCacheMayBeEmpty() throws IOException {
         Files.write(cache(), new byte[0]);
 
@@ -151,6 +158,8 @@ class AotCacheIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("packaging")
     void theCacheMayHaveBeenMadeWithOtherOptions() throws IOException {
         assertEquals(false, startsAndSaysNothing("-XX:-UseCompactObjectHeaders"));
     }

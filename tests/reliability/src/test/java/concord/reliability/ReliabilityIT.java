@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(value = ReliabilityIT.CORES, mode = READ, target = CHILDREN)
 @Tag("system")
+@Tag("faults")
 class ReliabilityIT {
     /// The tests share the processors, except one that judges times.
     static final String CORES = "cores";
@@ -53,7 +54,6 @@ class ReliabilityIT {
 
     /// The cut-off comes first, while all applications still use the same member.
     @Test
-    @Tag("faults")
     @ResourceLock(CORES)
     void applicationsProgressDuringFaultsOfTheNetwork() throws Exception {
         End end =
@@ -68,7 +68,6 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("faults")
     void aLeaderThatOnlySendsHeartbeatsIsReplaced() throws Exception {
         End end =
                 run(
@@ -85,7 +84,6 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("faults")
     void theAutopilotSurvivesASurgeWithAKill() throws Exception {
         End end =
                 run(
@@ -97,7 +95,6 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("faults")
     void anEntryVisibleAfterACrashSurvivesAPowerLoss() throws Exception {
         End end = run("--members", "1", "--seconds", "0");
         assertEquals(0, end.code(), end.output());
@@ -105,7 +102,6 @@ class ReliabilityIT {
     }
 
     @Test
-    @Tag("faults")
     void readsWithoutABarrierAreFound() throws Exception {
         End end =
                 run(

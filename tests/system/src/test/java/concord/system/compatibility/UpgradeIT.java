@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Members of the last release and of this build run together while callers write.
 @Tag("long")
 @Tag("system")
+@Tag("upgrade")
 class UpgradeIT {
 
     /// Only the test changes the leader. Members compare their states all the time, and one that
@@ -81,7 +82,6 @@ class UpgradeIT {
 
     /// The secret comes with the upgrade. The last steps are those of `docs/tls.md`.
     @Test
-    @Tag("upgrade")
     void fixedMembersOfAnOpenClusterAreUpgradedReplacedAndClosed() throws Exception {
         List<String> options = new ArrayList<>(OPTIONS);
         try (MixedCluster cluster = new MixedCluster(directory, options);
@@ -152,7 +152,6 @@ class UpgradeIT {
 
     /// Each build leads while a member of the other leaves and returns.
     @Test
-    @Tag("upgrade")
     void theAutopilotUpgradesMembersThatKeepTheirDisks() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot());
                 Callers callers = form(cluster)) {
@@ -173,7 +172,6 @@ class UpgradeIT {
 
     /// Any other learner would take the vote of the member that leaves.
     @Test
-    @Tag("upgrade")
     void theLastReleaseGivesNoVoteToAMemberThatRefusesIt() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot())) {
             cluster.form(old);
@@ -191,7 +189,6 @@ class UpgradeIT {
 
     /// Each build leads while a member of the other joins. No disk of the first members is left.
     @Test
-    @Tag("upgrade")
     void theAutopilotUpgradesMembersThatStartWithEmptyDisks() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, autopilot());
                 Callers callers = form(cluster)) {
@@ -211,7 +208,6 @@ class UpgradeIT {
     /// Each leader takes in members of both builds. It gets the commands from the other build's
     /// command line, through a follower of that build.
     @Test
-    @Tag("upgrade")
     void membersAreAddedReplacedAndRemovedUnderEitherLeader() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS);
                 Callers callers = form(cluster)) {
@@ -244,7 +240,6 @@ class UpgradeIT {
 
     /// The old directory and `n3` both lack the write, and would be a majority.
     @Test
-    @Tag("upgrade")
     void aDirectoryThatWasRemovedBeforeTheUpgradeGetsNoVote() throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {
             cluster.form(old);
@@ -288,7 +283,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("upgrade")
     void locksOfBothReleasesExcludeEachOtherInAMemberOfThisBuild() throws Exception {
         var settings = Map.of("http.port", "0", "metrics.port", "http");
         try (Concord member = Concord.inMemory(Settings.parse(settings))) {
@@ -301,7 +295,6 @@ class UpgradeIT {
     }
 
     @Test
-    @Tag("upgrade")
     void locksOfBothReleasesExcludeEachOtherInServersOfTheLastAndOutlastAnUpgrade()
             throws Exception {
         try (MixedCluster cluster = new MixedCluster(directory, OPTIONS)) {

@@ -124,6 +124,7 @@ class ClosedByDefaultIT {
                     doctor $IMAGE CONCORD_ROOT_TOKEN=short | 32 to 256
                     doctor $MEMBER | cluster.secret-file
                     """)
+    @Tag("packaging")
     void doctorSaysTheSame(String command, String cure) throws IOException {
         try (ServerProcess process = launch(command)) {
             ServerProcess.End end = process.end();
@@ -156,6 +157,7 @@ class ClosedByDefaultIT {
                 "kubernetes/concord.yaml",
                 "kubernetes/autopilot.yaml"
             })
+    @Tag("packaging")
     void aManifestIsClosedAsItComes(String file) throws IOException {
         StringBuilder start = new StringBuilder("start $IMAGE");
         ContainerFilesTest.variables("deploy/" + file)
@@ -169,6 +171,7 @@ class ClosedByDefaultIT {
     }
 
     @Test
+    @Tag("packaging")
     void debiansSampleIsClosedWithAllItsLines() throws IOException {
         String sample =
                 ContainerFilesTest.text("deploy/debian/concord.yaml")
@@ -203,6 +206,7 @@ class ClosedByDefaultIT {
                     etcd $URLS | etcd:2379
                     etcd $IMAGE $URLS | etcd:2379
                     """)
+    @Tag("packaging")
     void whatTheOperatorHasOpenedIsOpen(String start, String expected) throws IOException {
         assertEquals(List.of(expected.split(" ")), admittedBy(start));
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("system")
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("operations")
 class SurroundingsIT {
 
     @TempDir Path directory;
