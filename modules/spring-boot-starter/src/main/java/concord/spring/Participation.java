@@ -56,8 +56,9 @@ final class Participation {
 
     /// Joins if that is due, and leaves it for the next call if the store does not answer.
     ///
+    /// @return false if the store has not answered
     /// @throws RuntimeException if it is refused
-    synchronized void advance() {
+    synchronized boolean advance() {
         try {
             if (!isChecked) {
                 check.run();
@@ -72,10 +73,12 @@ final class Participation {
                 }
             }
             refusal = null;
+            return true;
         } catch (ConcordException e) {
             if (!e.isTransient()) {
                 throw e;
             }
+            return false;
         }
     }
 

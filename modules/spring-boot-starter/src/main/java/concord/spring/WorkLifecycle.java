@@ -1,5 +1,7 @@
 package concord.spring;
 
+import static java.util.stream.Collectors.joining;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import concord.core.recipe.Claim;
 import concord.core.recipe.LeaderWork;
@@ -93,15 +95,11 @@ final class WorkLifecycle
     @GuardedBy("this")
     private void add(Participation participation) {
         if (isRunning) {
-            begin(participation);
+            want(participation, true);
+            participation.advance();
         }
         all.add(participation);
         drive();
-    }
-
-    private void begin(Participation participation) {
-        want(participation, true);
-        participation.advance();
     }
 
     private void want(Participation participation, boolean runs) {
@@ -139,7 +137,9 @@ final class WorkLifecycle
                 return;
             }
             try {
-                all.forEach(Participation::advanceInBackground);
+                for (int i = 0; i < all.size() && Thread.currentThread().equals(driver); i++) {
+                    all.get(i).advanceInBackground();
+                }
             } catch (Throwable e) {
                 // even the report of a failure has failed, and the next round tries again
             }
@@ -159,7 +159,9 @@ final class WorkLifecycle
         try {
             synchronized (this) {
                 isRunning = true;
-                all.forEach(this::begin);
+                all.forEach(it -> want(it, true));
+                // If the store does not answer, the driver joins later.
+                for (int i = 0; i < all.size() && all.get(i).advance(); i++) {}
                 drive();
             }
         } catch (Throwable e) {
@@ -175,7 +177,11 @@ final class WorkLifecycle
         synchronized (this) {
             isRunning = false;
             all.forEach(it -> want(it, false));
+            Thread joining = driver;
             replaceDriver(null);
+            if (joining != null) {
+                joining.interrupt(); // it may be waiting for a store that does not answer
+            }
         }
         all.forEach(Participation::close);
     }

@@ -12,8 +12,8 @@ import java.util.function.ToLongFunction;
 
 /// A [Mirror] with a thread of its own, which tells whether its copy is current.
 ///
-/// The copy may be large, so it is not read again to confirm it. A watch that advances is alive. If
-/// it stands still, a strong read of one key shows whether the store has done so too.
+/// The copy may be large, so it is not read again to confirm it. A watch that advances and has no
+/// backlog is current. Otherwise a strong read of one key shows how far the store has got.
 public abstract class BackgroundMirror extends Mirror<Store> {
 
     /// The timeout of a first read from a member that has no majority.
@@ -37,6 +37,9 @@ public abstract class BackgroundMirror extends Mirror<Store> {
 
     /// The revision that the watch had passed when the copy was last confirmed.
     private long confirmed;
+
+    /// Whether the last step has applied a change, so that more may be waiting.
+    private boolean isBusy;
 
     private volatile Stopwatch sinceStep;
     private volatile boolean wasRead;
@@ -103,7 +106,7 @@ public abstract class BackgroundMirror extends Mirror<Store> {
     private void follow() {
         try {
             sinceStep = sinceStep.restarted();
-            step(store, loop.failure().isEmpty() ? RECHECK : CATCH_UP);
+            isBusy = step(store, loop.failure().isEmpty() ? RECHECK : CATCH_UP);
             watcher()
                     .flatMap(Watcher::problem)
                     .ifPresent(why -> becomeStale(new ConcordException.Unavailable(why)));
@@ -140,8 +143,15 @@ public abstract class BackgroundMirror extends Mirror<Store> {
     protected final boolean confirm(Store source) {
         boolean hasAdvanced = passed() > confirmed;
         confirmed = passed();
-        if (due != UNKNOWN && (hasAdvanced || passed() < due)) {
-            return hasAdvanced;
+        if (due != UNKNOWN && passed() < due) {
+            if (!hasAdvanced) {
+                return false;
+            }
+            becomeStale(
+                    new ConcordException.Unavailable(
+                            "it is seconds behind the store, as with a slow listener"));
+        } else if (due != UNKNOWN && hasAdvanced && !isBusy) {
+            return true;
         }
         try {
             Range first = range.withoutValues().limit(1);

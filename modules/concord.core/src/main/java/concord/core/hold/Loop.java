@@ -7,6 +7,7 @@ import concord.core.ConcordException;
 import concord.core.Store;
 import concord.core.facade.LeasesFacade;
 import concord.core.log.QueuedLogger;
+import concord.core.request.FencedWriter;
 import concord.core.request.Handler;
 import java.time.Duration;
 import java.util.Optional;
@@ -142,19 +143,31 @@ public final class Loop {
         return Thread.currentThread().equals(thread);
     }
 
-    /// Waits for the end of the thread, unless that is the caller or the caller is interrupted. The
-    /// limit counts from the first [#close], so that loops that end together share it.
+    /// Waits for the end of the thread, unless that is the caller. The limit counts from the first
+    /// [#close], so that loops that end together share it.
+    ///
+    /// An interrupt ends the wait, unless the caller works under a hold. Such work is interrupted
+    /// by its own stop, as when it shuts its application down.
     ///
     /// @return whether the thread has outlasted the limit
     public boolean outlasts(Duration limit) {
         Thread own = thread;
+        boolean wasInterrupted = false;
         try {
-            return own != null
+            while (own != null
                     && !isCaller()
-                    && !own.join(limit.minusNanos(closed.join().leastNanos()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+                    && (!wasInterrupted || FencedWriter.CURRENT.isBound())) {
+                try {
+                    return !own.join(limit.minusNanos(closed.join().leastNanos()));
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
             return false;
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

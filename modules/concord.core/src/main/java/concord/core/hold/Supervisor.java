@@ -56,7 +56,7 @@ public final class Supervisor {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     /// Work that has run for this long before it fails has not failed "again".
-    private static final Duration HEALTHY = Duration.ofMinutes(1);
+    private static final Duration HEALTHY = Duration.ofHours(1);
 
     private final Background background;
     private final Key key;
@@ -423,11 +423,12 @@ public final class Supervisor {
 
         @Override
         public TxnResult write(Txn txn, Supplier<TxnResult> send) {
-            if (thread.equals(Thread.currentThread())
-                    && txn.compares().stream().anyMatch(it -> it.key().equals(key))) {
-                return writeUndisturbed(send);
-            }
-            return outer == null ? send.get() : outer.write(txn, send);
+            Worker around = outer;
+            Supplier<TxnResult> next = around == null ? send : () -> around.write(txn, send);
+            boolean isFenced = txn.compares().stream().anyMatch(it -> it.key().equals(key));
+            return isFenced && thread.equals(Thread.currentThread())
+                    ? writeUndisturbed(next)
+                    : next.get();
         }
 
         /// Holds the interrupts of a planned stop back. Later writes fail again, because they may

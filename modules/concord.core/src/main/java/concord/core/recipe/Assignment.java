@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The partitions of one instance, from [Partitions#join]. It has one lease and one watch, however
@@ -36,6 +37,9 @@ public final class Assignment implements Participant {
 
     /// The plan is checked this often even if no key changes, since work may have ended.
     private static final Duration SLICE = Duration.ofMillis(500);
+
+    /// It starts the work of these before it takes more, so that few are taken in vain.
+    private static final int MOST_TAKEN = 100;
 
     private final RecipeStore store;
     private final Group group;
@@ -150,7 +154,8 @@ public final class Assignment implements Participant {
         boolean isMember = copy.has(lease.id());
         boolean staysOut =
                 ownerships.staysOut(!isMember || !share.take().isEmpty(), !copy.hasMembers());
-        List<Integer> wanted = isMember && !staysOut ? share.take() : List.of();
+        List<Integer> wanted =
+                share.take().stream().limit(isMember && !staysOut ? MOST_TAKEN : 0).toList();
         if (isMember && staysOut) {
             member.leave();
         } else if (!isMember && !staysOut) {
@@ -161,23 +166,35 @@ public final class Assignment implements Participant {
         mirror.expect(Math.max(member.release(idle), member.take(wanted)));
     }
 
-    /// Hands each partition on as soon as its own work has returned.
+    /// Hands each partition on as soon as its own work has returned. The end of the lease frees the
+    /// last ones.
     private void end() {
-        try {
-            ownerships.stopAll();
-            mirror.discard();
-            if (last != null) {
-                GroupMember member = member(store.limited(Deadline.LEAVE.toNanos()), last);
-                member.leave();
-                var _ = member.release(ownerships.ended());
+        for (Duration wait = Duration.ZERO; ; wait = SLICE) {
+            try {
+                ownerships.stopAll();
+                if (ownerships.awaitEnd(wait)) {
+                    break;
+                }
+                Optional.ofNullable(last).filter(KeptLease::isHeld).ifPresent(this::releaseIdle);
+            } catch (Throwable e) {
+                // the next round tries again
             }
-        } catch (ConcordException e) {
-            // the keys end with the lease
-        } finally {
-            ownerships.awaitEnd();
-            Optional.ofNullable(last).ifPresent(KeptLease::close);
-            left.complete(true);
         }
+        Optional.ofNullable(last).ifPresent(KeptLease::close);
+        left.complete(true);
+        mirror.close();
+    }
+
+    /// Reads the group, since the last step may have taken partitions that it has not started.
+    private void releaseIdle(KeptLease lease) {
+        GroupMember member = member(store.limited(Deadline.LEAVE.toNanos()), lease);
+        GroupCopy copy = GroupCopy.read(member.store(), group);
+        if (copy.has(lease.id())) {
+            member.leave();
+        }
+        Share share = copy.shareOf(lease.id());
+        Stream<Owned> own = Stream.concat(share.keep().stream(), share.giveUp().stream());
+        var _ = member.release(own.filter(it -> !ownerships.hasWork(it)).toList());
     }
 
     @Override
@@ -191,13 +208,13 @@ public final class Assignment implements Participant {
         return left.isDone();
     }
 
-    /// Ends all work, and leaves the group. Waits for that for at most the TTL, unless it is called
-    /// from the work or interrupted. A partition whose work takes longer stays with this instance
-    /// until that has returned, or the store is closed.
+    /// Ends all work, and leaves the group. Waits for that for at most the TTL, unless it is
+    /// interrupted. Work that calls it waits for all other work. A partition whose work takes
+    /// longer stays with this instance until that has returned, or the store is closed.
     @Override
     public void close() {
         leave();
-        if (!ownerships.hasCaller()) {
+        if (!ownerships.awaitOthers()) {
             var _ = loop.outlasts(ttl);
         }
     }

@@ -7,6 +7,7 @@ import concord.core.hold.Group;
 import concord.core.hold.GroupMember;
 import concord.core.hold.Share;
 import concord.core.hold.Share.Owned;
+import concord.core.hold.Stopwatch;
 import concord.core.hold.Supervisor;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ final class Ownerships {
     /// The time for which it stays out if no other member is left to do the work.
     private static final Duration ABSENCE_ALONE = Duration.ofSeconds(1);
 
+    private static final Duration POLL = Duration.ofMillis(50);
+
     private final RecipeRuntime runtime;
     private final PartitionWork work;
     private final Duration ttl;
@@ -44,6 +47,9 @@ final class Ownerships {
 
     /// The ownerships that have not been seen to end. Only the assignment's thread uses it.
     private final Set<Partition> running = new LinkedHashSet<>();
+
+    /// Those whose work has closed the assignment.
+    private final Set<Supervisor> waiting = ConcurrentHashMap.newKeySet();
 
     private Duration absence = FIRST_ABSENCE;
     private volatile boolean isLeaving;
@@ -69,15 +75,12 @@ final class Ownerships {
             }
         }
         List<Owned> idle = new ArrayList<>();
+        boolean canStart = true; // each refused thread costs milliseconds, so one is enough
         for (Owned owned : Stream.concat(share.keep().stream(), givenUp.stream()).toList()) {
-            Partition before = last.get(owned.partition());
-            // A restore can bring back an ownership whose token has been overtaken.
-            boolean isNew = before == null || before.token() < owned.token();
-            if (before != null && !before.supervisor.hasEnded()) {
-                if (isNew) {
-                    idle.add(owned); // the work of a lost ownership has yet to return
-                }
-            } else if (!isNew || !kept.contains(owned) || !start(member, lease, owned)) {
+            if (canStart && kept.contains(owned) && mayStart(owned, lease)) {
+                canStart = start(member, lease, owned);
+            }
+            if (!hasWork(owned)) {
                 idle.add(owned);
             }
         }
@@ -90,6 +93,21 @@ final class Ownerships {
             }
         }
         return idle;
+    }
+
+    /// Whether this ownership has a supervisor that has not ended.
+    boolean hasWork(Owned owned) {
+        Partition known = last.get(owned.partition());
+        return known != null && known.owned.equals(owned) && !known.supervisor.hasEnded();
+    }
+
+    /// The work of the last ownership must have returned. A restore can bring back an earlier one
+    /// of the same lease, whose token has been overtaken.
+    private boolean mayStart(Owned owned, KeptLease lease) {
+        Partition before = last.get(owned.partition());
+        return before == null
+                || (before.supervisor.hasEnded()
+                        && (before.token() < owned.token() || !before.lease.equals(lease)));
     }
 
     /// @return whether the work runs
@@ -166,20 +184,28 @@ final class Ownerships {
         last.values().forEach(it -> it.supervisor.stop());
     }
 
-    /// Returns the ownerships that have ended, but may not have been released.
-    List<Owned> ended() {
-        return running.stream().filter(it -> it.supervisor.hasEnded()).map(it -> it.owned).toList();
+    /// Waits for a limited time, and returns whether all work has returned.
+    boolean awaitEnd(Duration limit) {
+        return running.stream().allMatch(it -> it.supervisor.stopAndAwaitEnd(limit));
     }
 
-    /// Waits for all work, however long it takes.
-    void awaitEnd() {
-        for (Partition each : running) {
-            while (!each.supervisor.stopAndAwaitEnd(ttl)) {}
+    /// If the caller is the work of a partition, waits for at most the TTL for all other work that
+    /// does not wait here too.
+    ///
+    /// @return whether the caller is such work
+    boolean awaitOthers() {
+        List<Supervisor> all = last.values().stream().map(it -> it.supervisor).toList();
+        if (!waiting.addAll(all.stream().filter(Supervisor::hasCaller).toList())) {
+            return all.stream().anyMatch(Supervisor::hasCaller);
         }
-    }
-
-    boolean hasCaller() {
-        return last.values().stream().anyMatch(it -> it.supervisor.hasCaller());
+        Stopwatch waited = Stopwatch.start(runtime.background);
+        for (Supervisor other : all) {
+            while (!waiting.contains(other)
+                    && !waited.shows(ttl)
+                    && !other.stopAndAwaitEnd(POLL)) {}
+        }
+        Thread.currentThread().interrupt(); // the waits have consumed the caller's interrupts
+        return true;
     }
 
     SortedSet<Integer> held() {

@@ -66,6 +66,7 @@ final class FaultyInstance implements AutoCloseable {
         /// Blocks, and ignores interrupts.
         HANG(AssertionError::new);
 
+        @SuppressWarnings("ImmutableEnumChecker") // each is a constructor
         private final Function<String, Throwable> thrown;
 
         Fault(Function<String, Throwable> thrown) {

@@ -6,22 +6,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import concord.core.Concord;
 import concord.core.ConcordException;
+import concord.core.Condition;
 import concord.core.Eventually;
 import concord.core.Key;
+import concord.core.Lifetime;
 import concord.core.Put;
 import concord.core.Range;
 import concord.core.Store;
 import concord.core.Txn;
 import concord.core.Value;
+import concord.core.facade.StoreFacade;
 import concord.core.hold.Supervisor;
+import concord.core.request.Handler;
 import concord.core.request.KeyRequest;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -131,6 +144,7 @@ class PlannedStopTest {
     }
 
     @Test
+    @Tag("long")
     void anInstanceKeepsThePartitionsThatWorkAndHandsOnTheOneThatFails() {
         Partitions relay = store.partitions("relay", 4, LONG);
         Set<Long> tokensOfFirst = ConcurrentHashMap.newKeySet();
@@ -153,5 +167,105 @@ class PlannedStopTest {
             assertTrue(ada.partitions().contains(0));
         }
         assertEquals(List.of(), LockMonitor.of(store).problems(Claim.Kind.PARTITION));
+    }
+
+    @Test
+    void nestedWorkIsNotInterruptedInItsCheckpointEither() {
+        var time = new ManualBackground();
+        Key key = Key.of("hold");
+        var supervisor = new Supervisor(time, key, () -> true, LONG);
+        Store slow =
+                Intercepted.store(
+                        store,
+                        (_, _) -> {
+                            supervisor.stop();
+                            time.advance(Duration.ofSeconds(1));
+                        });
+
+        Txn write = Txn.when(key, Condition.ABSENT).then(Put.of("offset", Value.of(7)));
+        assertTrue(
+                supervisor.run(
+                        () -> supervisor.run(() -> assertTrue(slow.txn(write).succeeded()))));
+
+        assertTrue(store.get("offset").isPresent());
+    }
+
+    @Test
+    void workThatClosesItsAssignmentWaitsForTheCheckpointsOfTheOthers() {
+        var self = new CompletableFuture<Assignment>();
+        var sawCheckpoint = new CompletableFuture<Boolean>();
+        PartitionWork work =
+                partition -> {
+                    if (partition.number() == 0) {
+                        spinUntilInterrupted();
+                        checkpoint(partition.fence());
+                    } else {
+                        begun.await();
+                        self.join().close();
+                        sawCheckpoint.complete(concord.store().get("offset").isPresent());
+                    }
+                };
+
+        self.complete(store.partitions("relay", 2, LONG).join("ada", work));
+
+        assertTrue(sawCheckpoint.join());
+    }
+
+    @Test
+    void aPartitionThatIsTakenWhileItsInstanceLeavesDoesNotWaitForOtherWork()
+            throws InterruptedException {
+        var mayReturn = new CompletableFuture<Boolean>();
+        PartitionWork hangs =
+                _ -> {
+                    begun.countDown();
+                    mayReturn.join();
+                };
+        try (Assignment ada = store.partitions("relay", 1, LONG).join("ada", hangs)) {
+            begun.await();
+            long lease = store.get("partitions/relay/0").orElseThrow().lease().orElseThrow();
+
+            ada.leave();
+            Eventually.await(() -> store.count(Range.prefix("partitions/")) == 1);
+            store.put("partitions/relay/1", "taken late", Lifetime.lease(lease));
+
+            Eventually.await(() -> store.get("partitions/relay/1").isEmpty());
+            assertTrue(store.get("partitions/relay/0").isPresent());
+            mayReturn.complete(true);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void workStartsAgainInAStoreWhoseTokensHaveGoneBack() throws InterruptedException {
+        BlockingQueue<Long> tokens = new LinkedBlockingQueue<>();
+        try (Concord older = Concord.inMemory()) {
+            older.store().lock("first", LONG).acquire(LONG).orElseThrow().close();
+            store.lock("first", LONG).acquire(LONG).orElseThrow().close();
+            IntStream.range(0, 1000).forEach(it -> store.put("filler", it));
+            var current = new AtomicReference<>((StoreFacade) concord.store());
+            InvocationHandler calls =
+                    (_, method, arguments) -> {
+                        try {
+                            return method.invoke(current.get().handler(), arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    };
+            var handler =
+                    (Handler)
+                            Proxy.newProxyInstance(
+                                    getClass().getClassLoader(),
+                                    new Class<?>[] {Handler.class},
+                                    calls);
+            Store moving = new StoreFacade(handler, current.get().context());
+            try (Assignment _ =
+                    moving.partitions("relay", 1, Duration.ofSeconds(3))
+                            .join("ada", it -> tokens.add(it.token()))) {
+                long high = tokens.take();
+                current.set((StoreFacade) older.store());
+
+                while (tokens.take() > high - 900) {} // a busy machine may lose the first lease
+            }
+        }
     }
 }

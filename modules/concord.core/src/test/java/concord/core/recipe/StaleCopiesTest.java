@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,6 +138,21 @@ class StaleCopiesTest {
             store.put("ports/a", 80);
 
             await(() -> port.get().isPresent() && !config.get().isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aCopyThatFallsBehindSaysSoUntilItHasCaughtUp() {
+        var isSlow = new AtomicBoolean(true);
+        try (WatchedKey<Integer> level = store.watched("level", Integer.class)) {
+            level.onChange(_ -> LockSupport.parkNanos(isSlow.get() ? 200_000_000 : 0));
+            IntStream.rangeClosed(1, 1000).forEach(it -> store.put("level", it));
+            await(() -> level.problem().orElse("").contains("behind"));
+
+            isSlow.set(false);
+            await(() -> level.problem().isEmpty());
+            assertEquals(Optional.of(1000), level.get());
         }
     }
 

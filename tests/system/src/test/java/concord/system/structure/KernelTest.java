@@ -71,8 +71,12 @@ class KernelTest {
     @Test
     void onlyTheSupervisorAndTheLoopInterruptAnotherThread() throws IOException {
         assertEquals(
-                // The command interrupts its own main thread at a signal.
-                Set.of("cli/keys/LockCommand", "core/hold/Loop", "core/hold/Supervisor"),
+                // The other two interrupt a thread of their own, which runs no work under a hold.
+                Set.of(
+                        "cli/keys/LockCommand",
+                        "core/hold/Loop",
+                        "core/hold/Supervisor",
+                        "spring/WorkLifecycle"),
                 ofCoordination("(?<!currentThread\\(\\))(\\.|::)interrupt\\b"));
     }
 
