@@ -344,7 +344,7 @@ public enum Bug {
             case EARLY_HANDOVER ->
                     atCall(
                             weaver,
-                            CORE + "recipe/Ownerships.follow",
+                            CORE + "recipe/Ownerships.hasWork",
                             "hasEnded",
                             (code, _) -> code.pop().iconst_1());
             case IMPATIENT_READ ->
