@@ -47,6 +47,8 @@ class SnapshotOfAnotherHistoryTest {
                         .start(directory.resolve("cluster"));
         cluster.awaitLeader().cluster().transfer("n1");
         cluster.stop("n2");
+        // The copy is not atomic, so n3 must have begun the segment of this term before it.
+        store("n1").put("shared", Value.of(0));
         Path volume = Directories.copy(cluster.directory("n3"), directory.resolve("volume"));
         // The second history begins with a few elections, which this one outlasts.
         for (int i = 0; i < 10; i++) {
