@@ -73,7 +73,7 @@ class EffectsTest {
     }
 
     @Test
-    void theRenewalOfAHoldIsNotRecordedButAnotherTouchOfItIs() {
+    void aBulkIsRecordedEvenIfItLooksLikeTheRenewalOfAHold() {
         String key = "locks/job/" + new UUID(1, 1) + "_60000";
         long token = store.put(Put.of(key, ONE).ttl(Duration.ofMinutes(1))).revision();
         Txn fence =
@@ -83,10 +83,7 @@ class EffectsTest {
                                 Condition.Target.CREATE_REVISION, Comparison.EQUAL, token));
 
         var _ = store.bulk(List.of(fence.then(Touch.of(key, Duration.ofMinutes(1)))));
-        assertEquals(List.of(), lines("kv.bulk"));
-        assertEquals(List.of(), lines("lease.keep_alive"));
 
-        var _ = store.bulk(List.of(fence.then(Touch.of(key, Duration.ofHours(1)))));
         assertEquals(List.of("touch " + key), changed(lines("kv.bulk").getFirst()));
     }
 

@@ -161,6 +161,12 @@ class MetadataTest {
                 "");
         add(
                 all,
+                "concord.scope",
+                text,
+                "Instances with the same scope may share an election or a group of partitions; defaults to the application's name with its active profiles.",
+                "");
+        add(
+                all,
                 "concord.config.timeout",
                 time,
                 "How long the start waits for the configuration that it imports.",

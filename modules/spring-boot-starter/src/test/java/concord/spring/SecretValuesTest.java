@@ -78,7 +78,7 @@ class SecretValuesTest {
                                 "keeps its previous value",
                                 "stays registered",
                                 "stays subscribed",
-                                "The campaign of me failed")) {
+                                "The work of the leader of 'e' has failed")) {
                     Await.until(line, () -> log.getAll().contains(line));
                 }
             }

@@ -214,7 +214,6 @@ public final class Candidacy implements Participant {
                 });
         // This thread resigns, unless a callback never gives it back.
         supervisor.whenStopped(() -> place.lease().loseAfter(ttl.multipliedBy(2)));
-        last = term;
         if (loop.goesOn() && announce(term)) {
             try {
                 while (loop.goesOn() && !supervisor.awaitStop(SLICE)) {}
@@ -229,6 +228,10 @@ public final class Candidacy implements Participant {
     private boolean announce(Term term) {
         return term.supervisor.run(() -> {
             try {
+                last = term; // whoever sees that it leads can count on both callbacks
+                if (!loop.goesOn()) {
+                    term.supervisor.stop(); // leave() has missed this term
+                }
                 startWorks(term);
                 onWon.accept(term.place.revision());
             } catch (Throwable e) {
