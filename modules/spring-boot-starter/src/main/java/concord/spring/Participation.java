@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | Wanted | The last participant | [#advance] |
 /// |---|---|---|
-/// | yes | is none, or has left | joins |
+/// | yes | is absent, or has left | joins |
 /// | yes | takes part | does nothing |
 /// | yes | is leaving | does nothing, so that its work never runs twice at once |
 /// | no | is leaving, or has left | does nothing |

@@ -110,7 +110,7 @@ final class WorkLifecycle
         }
     }
 
-    /// Concord's other threads are daemons. This one is none if the application has work, which may
+    /// Concord's other threads are daemons. This one is not if the application has work, which may
     /// be its only job.
     @GuardedBy("this")
     private void drive() {

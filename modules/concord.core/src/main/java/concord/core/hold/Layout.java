@@ -25,8 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The keys of each kind of hold. It is the only code that builds or parses them, and says who
-/// holds and who waits, as a pure function of those keys.
+/// The keys of each kind of hold. It is the only code that builds or parses them, and finds the
+/// holders and the waiters, as a pure function of those keys.
 ///
 /// | Key | Written by |
 /// |---|---|
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// | `partitions/NAME/NUMBER` and `partitions/NAME/member-LEASE` | the members of a [Group] |
 /// | `shedlock/NAME` | ShedLock |
 ///
-/// Every key directly under `ROOT/NAME/` takes a place in that queue, whoever has written it. The
+/// Every key directly under `ROOT/NAME/` takes a place in that queue, whatever its writer. The
 /// order is that of the create revisions.
 public enum Layout {
     /// The candidates of an election.

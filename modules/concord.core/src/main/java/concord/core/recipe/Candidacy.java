@@ -228,7 +228,7 @@ public final class Candidacy implements Participant {
     private boolean announce(Term term) {
         return term.supervisor.run(() -> {
             try {
-                last = term; // whoever sees that it leads can count on both callbacks
+                last = term; // once isLeader() is true, both callbacks run
                 if (!loop.goesOn()) {
                     term.supervisor.stop(); // leave() has missed this term
                 }
